@@ -1,6 +1,12 @@
 package proglog;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /// The time until which a caller waits. Immutable.
 ///
@@ -31,6 +37,11 @@ public final class Deadline {
                 System.nanoTime() + seconds * 1_000_000_000L + timeout.toNanosPart(), true);
     }
 
+    /// This deadline, or one at `timeout` from now if that is earlier.
+    public Deadline atMost(Duration timeout) {
+        return remainingNanos() <= timeout.toNanos() ? this : after(timeout);
+    }
+
     /// Whether no time is left.
     public boolean hasPassed() {
         return remainingNanos() <= 0;
@@ -39,5 +50,42 @@ public final class Deadline {
     /// The remaining nanoseconds: zero or less after the deadline, [Long#MAX_VALUE] for [#never].
     public long remainingNanos() {
         return bounded ? nanoTime - System.nanoTime() : Long.MAX_VALUE;
+    }
+
+    /// Pauses for `period` between two attempts, or until the deadline. Returns whether to try
+    /// again: not once the deadline has passed, or the thread is interrupted.
+    public boolean pause(Duration period) {
+        LockSupport.parkNanos(Math.min(period.toNanos(), remainingNanos()));
+        return !hasPassed() && !Thread.currentThread().isInterrupted();
+    }
+
+    /// Checks a condition that no event announces, with a [#pause] between two checks and once more
+    /// at the end. Returns whether it holds.
+    public boolean poll(Duration period, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            if (!pause(period)) {
+                return condition.getAsBoolean();
+            }
+        }
+        return true;
+    }
+
+    /// Waits for the result of a change to a log, and rethrows its failure. The deadline or an
+    /// interrupt do not cancel the change, so they cause an [OutcomeUnknownException].
+    public <T> T await(Future<T> change) {
+        try {
+            return change.get(remainingNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(failure.getCause());
+        } catch (TimeoutException late) {
+            throw new OutcomeUnknownException(
+                    "not acknowledged before the deadline, but may be yet", late);
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            throw new OutcomeUnknownException(
+                    "interrupted before it was acknowledged, but it may be yet", interrupt);
+        }
     }
 }

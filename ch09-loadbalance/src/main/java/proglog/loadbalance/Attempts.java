@@ -33,13 +33,13 @@ final class Attempts {
     /// Fails as the last attempt did. But once an attempt may have taken effect, it does not fail
     /// with [LogUnavailableException], which would deny that.
     <T> T make(Deadline asked, Function<Deadline, T> call) {
-        Deadline deadline = earlier(asked, patience);
+        Deadline deadline = asked.atMost(patience);
         Optional<OutcomeUnknownException> mayHaveHappened = Optional.empty();
         for (int tries = 0; true; tries++) {
             CommitLogException failure;
             try {
                 requireOpen();
-                return call.apply(earlier(deadline, Backoff.doubled(FIRST_TRY, tries)));
+                return call.apply(deadline.atMost(Backoff.doubled(FIRST_TRY, tries)));
             } catch (NotPermittedException | ProducerForgottenException refused) {
                 throw refused;
             } catch (LogUnavailableException nothingHappened) {
@@ -76,9 +76,5 @@ final class Attempts {
     /// Ends all pauses; no call is repeated any more.
     void close() {
         closed.countDown();
-    }
-
-    private static Deadline earlier(Deadline asked, Duration patience) {
-        return asked.remainingNanos() <= patience.toNanos() ? asked : Deadline.after(patience);
     }
 }

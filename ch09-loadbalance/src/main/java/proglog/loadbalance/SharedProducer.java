@@ -2,9 +2,6 @@ package proglog.loadbalance;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
@@ -13,7 +10,6 @@ import proglog.Batch;
 import proglog.Bytes;
 import proglog.Deadline;
 import proglog.OffsetRange;
-import proglog.OutcomeUnknownException;
 
 /// Sends the appends of several threads together, through one [Producer]. A thread that appends
 /// alone makes a call of its own, which is faster for it. For many threads.
@@ -54,21 +50,9 @@ final class SharedProducer {
     private OffsetRange together(Batch batch, Deadline deadline) {
         CompletableFuture<OffsetRange> sent = producer().sendAll(batch.values(), deadline);
         try {
-            return sent.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof IllegalArgumentException) {
-                return alone.apply(batch, deadline); // another thread's values may be the reason
-            }
-            throw failure.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(failure.getCause());
-        } catch (TimeoutException late) {
-            throw new OutcomeUnknownException(
-                    "no answer before the deadline, but it may be appended yet", late);
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-            throw new OutcomeUnknownException(
-                    "interrupted before the answer, but it may be appended yet", interrupt);
+            return deadline.await(sent);
+        } catch (IllegalArgumentException refused) {
+            return alone.apply(batch, deadline); // another thread's values may be the reason
         }
     }
 

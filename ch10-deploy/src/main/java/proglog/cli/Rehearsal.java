@@ -13,8 +13,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 import proglog.Deadline;
@@ -39,7 +37,7 @@ public final class Rehearsal {
     private static final int BATCHES = 10;
     private static final int LINES = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(1);
 
     private final Path folder;
     private final Map<String, String> environment;
@@ -64,10 +62,8 @@ public final class Rehearsal {
         Path certificates = folder.resolve("certs");
         run("certs", "--dir", certificates.toString());
         try (Agent agent = Agent.start(config(certificates))) {
-            Deadline deadline = Deadline.after(TIMEOUT);
-            while (!agent.log().consensus().leadership().isSelf() && !deadline.hasPassed()) {
-                LockSupport.parkNanos(LOOK_NANOS);
-            }
+            Deadline.after(TIMEOUT)
+                    .poll(POLL_PERIOD, () -> agent.log().consensus().leadership().isSelf());
             String node = LocalNode.HOST + ":" + agent.rpcAddress().getPort();
             produceAndConsume(certificates, node);
             if (!onlyNode) {
