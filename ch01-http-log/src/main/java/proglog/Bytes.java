@@ -103,6 +103,19 @@ public final class Bytes {
         return ByteBuffer.wrap(array, start, length).slice().asReadOnlyBuffer();
     }
 
+    /// Wraps a part of an array in another type for immutable bytes. It must not write to the
+    /// array.
+    @FunctionalInterface
+    public interface Wrapper<T> {
+        /// The `length` bytes of `array` from `start` on.
+        T wrap(byte[] array, int start, int length);
+    }
+
+    /// The same bytes in another type, without a copy.
+    public <T> T shareWith(Wrapper<T> wrapper) {
+        return wrapper.wrap(array, start, length);
+    }
+
     /// Decodes the bytes as UTF-8. Invalid ones become U+FFFD.
     public String toUtf8() {
         return new String(array, start, length, StandardCharsets.UTF_8);

@@ -91,4 +91,14 @@ final class BytesTest {
         assertThat(Bytes.EMPTY).hasToString("\"\"");
         assertThat(Bytes.utf8("x".repeat(40))).hasToString('"' + "x".repeat(32) + "\"… (40 bytes)");
     }
+
+    @Test
+    void sharesItsPartOfTheArray() {
+        byte[] array = {1, 2, 3, 4};
+
+        ByteBuffer shared = Bytes.wrap(array).slice(1, 2).shareWith(ByteBuffer::wrap);
+
+        assertThat(shared).isEqualTo(ByteBuffer.wrap(new byte[] {2, 3}));
+        assertThat(Bytes.wrap(array).<byte[]>shareWith((own, _, _) -> own)).isSameAs(array);
+    }
 }

@@ -15,14 +15,15 @@ import proglog.Task;
 final class FrameEncoder {
 
     private static final int BUFFER_BYTES = 256 * 1024;
+    private static final int MAX_KEPT_BYTES = 1536 * 1024; // a batch of a MiB as one record fits
     private static final int CLOSED = -1;
 
-    private final byte[] standardBuffer = new byte[BUFFER_BYTES];
     private final ByteBuffer outgoing = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final Checksum checksum;
     private Segment segment;
     private long timeMillis;
     private long synced;
+    private byte[] standardBuffer = new byte[BUFFER_BYTES]; // grows once, for large records
     private byte[] buffer = standardBuffer;
     private int end; // of the frames in the buffer
     private int frame = CLOSED; // where the open frame begins in the buffer
@@ -152,10 +153,20 @@ final class FrameEncoder {
         int open = isOpen() ? end - frame : 0;
         write(end - open);
         byte[] from = buffer;
-        buffer = open + bytes <= BUFFER_BYTES ? standardBuffer : new byte[open + bytes];
+        buffer = bufferOf(open + bytes);
         System.arraycopy(from, isOpen() ? frame : 0, buffer, 0, open);
         frame = isOpen() ? 0 : CLOSED;
         end = open;
+    }
+
+    private byte[] bufferOf(int bytes) {
+        if (bytes > MAX_KEPT_BYTES) {
+            return new byte[bytes];
+        }
+        if (bytes > standardBuffer.length) {
+            standardBuffer = new byte[MAX_KEPT_BYTES];
+        }
+        return standardBuffer;
     }
 
     private void write(int bytes) throws IOException {

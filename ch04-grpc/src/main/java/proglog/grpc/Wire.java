@@ -31,8 +31,6 @@ final class Wire {
     /// bytes each, would become millions of objects.
     static final int MAX_VALUES = 100_000;
 
-    private static final int MIN_SHARED_BYTES = 256;
-
     private Wire() {}
 
     /// The batch that a request asks to append.
@@ -131,12 +129,9 @@ final class Wire {
         return Instant.EPOCH.plusNanos(unixNanos);
     }
 
-    /// Shares the array of `bytes`, which never changes. A small value is copied: that costs less
-    /// than the objects to share it.
+    /// Shares the array of `bytes`, which never changes.
     static ByteString byteString(Bytes bytes) {
-        return bytes.length() < MIN_SHARED_BYTES
-                ? UnsafeByteOperations.unsafeWrap(bytes.toByteArray())
-                : UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
+        return bytes.shareWith(UnsafeByteOperations::unsafeWrap);
     }
 
     private static List<Bytes> bytes(List<ByteString> values) {

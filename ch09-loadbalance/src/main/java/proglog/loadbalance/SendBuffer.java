@@ -67,9 +67,13 @@ final class SendBuffer {
             if (isClosed) {
                 return false;
             }
+            long before = delivery.lastNumber();
             delivery.add(send, System.nanoTime());
             bufferedBytes += bytes;
-            boolean isNewBatch = unfinished.add(delivery.lastNumber());
+            boolean isNewBatch = delivery.lastNumber() != before;
+            if (isNewBatch) {
+                unfinished.add(delivery.lastNumber());
+            }
             if (isNewBatch || logic.canSend()) {
                 work.signal();
             }
