@@ -40,4 +40,15 @@ public record Periods(
                 Duration.ofMillis(100),
                 Duration.ofSeconds(1));
     }
+
+    /// For the nodes of a replicated log, which notice a killed one in about four seconds. Raft
+    /// replaces a failed leader without them, so they can leave idle processors alone.
+    public static Periods quiet() {
+        return new Periods(
+                Duration.ofSeconds(1),
+                Duration.ofMillis(500),
+                Duration.ofSeconds(2),
+                Duration.ofMillis(250),
+                Duration.ofSeconds(1));
+    }
 }

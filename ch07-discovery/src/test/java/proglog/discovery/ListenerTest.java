@@ -22,6 +22,7 @@ final class ListenerTest {
 
     ListenerTest(@TempDir Path folder) {
         members = new Members(folder);
+        members.expectNoFailure();
         a = members.start("a");
         b = members.start("b");
         Members.awaitNames(List.of(a, b), "a", "b");

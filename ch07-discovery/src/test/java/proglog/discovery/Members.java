@@ -31,6 +31,7 @@ final class Members implements AutoCloseable {
 
     private final MutualTls tls;
     private final List<AtomixMembership> members = new ArrayList<>();
+    private Periods periods = FAST;
 
     Members(Path folder) {
         this(Credentials.in(folder.resolve("certs")));
@@ -38,6 +39,11 @@ final class Members implements AutoCloseable {
 
     Members(Credentials credentials) {
         this.tls = credentials.peer();
+    }
+
+    /// Takes the failure detector out of a test that counts events: it may suspect a live member.
+    void expectNoFailure() {
+        periods = PATIENT;
     }
 
     /// Starts a member with the first one as its seed.
@@ -48,7 +54,7 @@ final class Members implements AutoCloseable {
     }
 
     AtomixMembership start(String name, UnaryOperator<MembershipConfig> change) {
-        return add(join(change.apply(config(name))));
+        return add(join(change.apply(config(name).withPeriods(periods))));
     }
 
     static MembershipConfig config(String name) {

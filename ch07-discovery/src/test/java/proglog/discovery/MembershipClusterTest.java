@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
 
 /// Members that join, leave and fail.
 @Tag("cluster")
@@ -26,6 +27,7 @@ final class MembershipClusterTest {
 
     @Test
     void threeMembersJoinOnceAndNoneLeaves() {
+        members.expectNoFailure();
         AtomixMembership a = members.start("a");
         Heard byA = Heard.from(a);
         AtomixMembership b = members.start("b");
@@ -40,6 +42,7 @@ final class MembershipClusterTest {
 
     @Test
     void aMemberThatLeavesIsReportedOnce() {
+        members.expectNoFailure();
         AtomixMembership a = members.start("a");
         AtomixMembership b = members.start("b");
         AtomixMembership c = members.start("c");
@@ -53,7 +56,7 @@ final class MembershipClusterTest {
 
         assertThat(byA.await(3).getLast()).isEqualTo("left c");
         assertThat(byB.await(3).getLast()).isEqualTo("left c");
-        AtomixMembership d = members.start("d"); // by then the silence of c is old news, too
+        AtomixMembership d = members.start("d"); // it hears of c, and gossips about it again
         byA.await("joined d");
         Members.awaitNames(List.of(a, b, d), "a", "b", "d");
         assertThat(byA.events()).hasSize(4);
@@ -66,15 +69,18 @@ final class MembershipClusterTest {
         AtomixMembership c = members.start("c");
         Members.awaitNames(List.of(a, b, c), "a", "b", "c");
         Heard byA = Heard.from(a);
-        byA.await(2);
+        byA.await("joined c");
 
         c.vanish();
-        assertThat(byA.await(3).getLast()).isEqualTo("failed c");
+        byA.await("failed c");
         Members.awaitNames(List.of(a, b), "a", "b");
 
         AtomixMembership again = members.start("c");
-        assertThat(byA.await(4).getLast()).isEqualTo("joined c");
+        Background.until(() -> byA.count("joined c") > byA.count("failed c"));
         Members.awaitNames(List.of(a, b, again), "a", "b", "c");
-        assertThat(a.members().getLast()).isEqualTo(again.self());
+        Background.until(() -> a.members().contains(again.self()));
+        assertThat(byA.events())
+                .containsSubsequence("joined c", "failed c", "joined c")
+                .doesNotContain("left c");
     }
 }

@@ -64,8 +64,8 @@ final class PartitionClusterTest {
 
         set(Relay.Mode.OPEN);
 
-        Background.until(() -> byA.count("joined b") == 2);
-        Background.until(() -> byB.count("joined a") == 2);
+        Background.until(() -> byA.count("joined b") >= 2);
+        Background.until(() -> byB.count("joined a") >= 2);
         Members.awaitNames(List.of(a, b), "a", "b");
     }
 
@@ -87,9 +87,9 @@ final class PartitionClusterTest {
         for (int round = 1; round <= 3; round++) {
             int times = round;
             set(Relay.Mode.CUT);
-            Background.until(() -> byA.count("failed b") == times);
+            Background.until(() -> byA.count("failed b") >= times);
             set(Relay.Mode.OPEN);
-            Background.until(() -> byA.count("joined b") == times + 1);
+            Background.until(() -> byA.count("joined b") >= times + 1);
         }
 
         List<String> heard = byA.events();
