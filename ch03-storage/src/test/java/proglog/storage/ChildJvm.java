@@ -40,6 +40,15 @@ final class ChildJvm implements AutoCloseable {
         return start(List.of(), Map.of(), main, arguments);
     }
 
+    /// The same without log output: to configure it takes most of a start.
+    static ChildJvm startSilent(Class<?> main, Object... arguments) {
+        return start(
+                List.of("-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider"),
+                Map.of(),
+                main,
+                arguments);
+    }
+
     static ChildJvm start(
             List<String> options,
             Map<String, String> environment,

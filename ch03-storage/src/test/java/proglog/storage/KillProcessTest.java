@@ -83,7 +83,7 @@ class KillProcessTest {
             Lane lane, int round, RandomGenerator random, AppendOutcomes promises) {
         int enough = random.nextInt(5) == 0 ? 0 : random.nextInt(MOST_ACKNOWLEDGED);
         try (ChildJvm child =
-                ChildJvm.start(
+                ChildJvm.startSilent(
                         LoadMain.class,
                         lane.directory(),
                         round,

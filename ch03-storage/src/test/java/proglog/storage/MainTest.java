@@ -94,7 +94,7 @@ final class MainTest {
     }
 
     @Test
-    void saysWhoHasTheLog() throws IOException, InterruptedException {
+    void namesTheProcessThatHasTheLog() throws IOException, InterruptedException {
         Process server = start();
         append(address(server));
 

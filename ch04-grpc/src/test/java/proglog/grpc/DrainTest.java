@@ -8,6 +8,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
@@ -21,6 +22,8 @@ import proglog.v1.ProduceResponse;
 /// A server that is told to stop answers the requests it has, and ends its streams with a status
 /// that says so.
 final class DrainTest {
+
+    private static final int MAX_UNANSWERED = 2_000;
 
     private final Loopback loopback = new Loopback();
     private final StagedLog log = new StagedLog(new InMemoryLog());
@@ -143,18 +146,19 @@ final class DrainTest {
         }
     }
 
+    // As a producer does, it limits its unanswered requests. HTTP/2's window alone lets so many
+    // through that a busy machine does not get to the answers within the server's time to drain.
     private static int sendUntilTheEnd(
             List<ClientStream<ProduceRequest, ProduceResponse>> streams) {
-        int sent = 0;
-        while (!streams.stream().allMatch(ClientStream::hasEnded)) {
-            for (var stream : streams) {
-                if (stream.isReady()) {
-                    stream.send(Requests.record("value"));
-                    sent++;
-                }
+        AtomicInteger sent = new AtomicInteger();
+        Background.until(() -> {
+            int answered = streams.stream().mapToInt(stream -> stream.answers().size()).sum();
+            while (sent.get() < answered + MAX_UNANSWERED) {
+                streams.get(sent.getAndIncrement() % streams.size()).send(Requests.record("value"));
             }
-        }
-        return sent;
+            return streams.stream().allMatch(ClientStream::hasEnded);
+        });
+        return sent.get();
     }
 
     @Test

@@ -63,9 +63,11 @@ final class PemFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"EC", "RSA", "Ed25519"})
-    void readsAKey(String algorithm) throws Exception {
-        KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+    @CsvSource({"EC,256", "RSA,1024", "Ed25519,255"})
+    void readsAKey(String algorithm, int bits) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
+        KeyPair pair = generator.generateKeyPair();
         PemFile file = new PemFile(FILE, "a key:\n" + PemFile.textOf(pair.getPrivate()));
 
         assertThat(file.privateKey()).isEqualTo(pair.getPrivate());

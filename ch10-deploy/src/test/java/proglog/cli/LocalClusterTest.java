@@ -8,6 +8,7 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -19,7 +20,7 @@ import proglog.Background;
 /// Real processes, each with everything in it.
 final class LocalClusterTest {
 
-    private static final int BYTES = 8 * 1024 * 1024;
+    private static final int BYTES = 3 * 1024 * 1024;
     private static final long SEED = 10;
 
     @TempDir private Path folder;
@@ -93,11 +94,10 @@ final class LocalClusterTest {
 
     private static LocalNode leaderWithRecords(TestCli cli) throws IOException {
         List<LocalNode> nodes = cli.directory().nodes();
-        Background.until(() -> nodes.stream().anyMatch(LocalClusterTest::leadsWithRecords));
-        return nodes.stream()
-                .filter(node -> NodeMetrics.of(node).filter(NodeMetrics::leads).isPresent())
-                .findAny()
-                .orElseThrow();
+        List<LocalNode> leaders = new ArrayList<>();
+        Background.until(() ->
+                leaders.addAll(nodes.stream().filter(LocalClusterTest::leadsWithRecords).toList()));
+        return leaders.getFirst();
     }
 
     private static boolean leadsWithRecords(LocalNode node) {

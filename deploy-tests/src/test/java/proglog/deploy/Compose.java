@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The cluster of the Compose file, run by `docker compose`, or by the older `docker-compose` where
-/// there is none. For one thread only, but for [#places].
+/// there is none. For one thread only.
 ///
 /// @param command which of them
 /// @param environment what the file asks for

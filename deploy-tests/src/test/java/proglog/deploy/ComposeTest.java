@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ final class ComposeTest {
         try (Compose compose =
                 Compose.up(program.orElseThrow(), certificates, FreePorts.row(NODES.size()))) {
             List<NodeEndpoint> endpoints = compose.endpoints(root);
-            awaitWhole(endpoints);
+            awaitWhole(compose, endpoints);
             try (SteadyProducer steadyProducer = SteadyProducer.start(() -> endpoints)) {
                 steadyProducer.awaitMore(SOME);
 
@@ -42,7 +43,7 @@ final class ComposeTest {
 
                 steadyProducer.awaitMore(SOME);
                 compose.run("up", "-d");
-                awaitWhole(endpoints);
+                awaitWhole(compose, endpoints);
                 steadyProducer.close();
                 for (int node = 0; node < NODES.size(); node++) {
                     steadyProducer.verify(NODES.get(node), endpoints.get(node));
@@ -51,9 +52,17 @@ final class ComposeTest {
         }
     }
 
-    private static void awaitWhole(List<NodeEndpoint> endpoints) {
-        Waiting.until("three nodes with a vote")
-                .until(() -> endpoints.stream().allMatch(endpoint -> isWhole(endpoint.servers())));
+    private static void awaitWhole(Compose compose, List<NodeEndpoint> endpoints) {
+        try {
+            Waiting.until("three nodes with a vote")
+                    .until(() ->
+                            endpoints.stream().allMatch(endpoint -> isWhole(endpoint.servers())));
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(
+                    "not all three nodes have a vote:\n"
+                            + compose.run("logs", "--no-color", "--tail=8"),
+                    e);
+        }
     }
 
     private static boolean isWhole(List<Server> servers) {
