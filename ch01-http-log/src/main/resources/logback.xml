@@ -7,6 +7,8 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} - %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- warns on a machine without a network card -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

@@ -9,6 +9,8 @@
   <logger name="io.grpc.netty.NettyServerStream" level="ERROR"/>
   <!-- It logs a stack trace for each client that disconnects during the handshake; HandshakeFailures logs one line. -->
   <logger name="io.netty.channel.DefaultChannelPipeline" level="OFF"/>
+  <!-- warns on a machine without a network card -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

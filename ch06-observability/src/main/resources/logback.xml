@@ -45,6 +45,8 @@
 
   <!-- It logs a stack trace for each client that disconnects during the handshake; HandshakeFailures logs one line. -->
   <logger name="io.netty.channel.DefaultChannelPipeline" level="OFF"/>
+  <!-- warns on a machine without a network card -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="${PROGLOG_LOG_LEVEL:-INFO}">
     <appender-ref ref="traced"/>
   </root>

@@ -13,6 +13,8 @@
   <logger name="io.atomix" level="WARN"/>
   <!-- A stack trace for each client that is gone before its certificate is refused: HandshakeFailures says what matters. -->
   <logger name="io.netty.channel.DefaultChannelPipeline" level="OFF"/>
+  <!-- warns on a machine without a network card -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

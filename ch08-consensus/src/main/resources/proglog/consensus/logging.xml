@@ -57,6 +57,8 @@
 
   <!-- a stack trace for each client that disconnects before its certificate is rejected; HandshakeFailures logs those -->
   <logger name="io.netty.channel.DefaultChannelPipeline" level="OFF"/>
+  <!-- warns on a machine without a network card -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="${PROGLOG_LOG_LEVEL:-INFO}">
     <appender-ref ref="traced"/>
   </root>
