@@ -1,5 +1,5 @@
 // caught by: FrameEncoderTest.letsSmallBatchesShareAFrame
-// symptom: the records are in the file, and nobody finds them
+// symptom: the records are in the file, and no read finds them
 // in: FrameEncoder
 private void closeFrame(int more) throws IOException {
     long first = next - count;

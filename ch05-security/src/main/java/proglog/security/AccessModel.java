@@ -35,7 +35,7 @@ final class AccessModel {
             checkDefinitions(file, model);
             // Such as "allowed unless denied", or a typo like m = true: both are valid in Casbin.
             if (CasbinEngine.over(text, List.of()).permitsSomething(UNKNOWN_SUBJECT)) {
-                throw AccessListException.of(file, "allows everybody what no policy allows");
+                throw AccessListException.of(file, "allows every client what no policy allows");
             }
             return new AccessModel(text, fields(model));
         } catch (RuntimeException invalid) { // jCasbin throws many types

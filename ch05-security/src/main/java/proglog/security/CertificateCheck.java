@@ -114,7 +114,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         }
     }
 
-    /// Empty, so that a client presents its certificate whoever signed it, and learns why it is
+    /// Empty, so that a client presents its certificate from any authority, and learns why it is
     /// rejected.
     @Override
     public X509Certificate[] getAcceptedIssuers() {

@@ -136,7 +136,7 @@ final class PolicyParser {
 
     private void checkRoles() throws AccessListException {
         if (lines.isEmpty()) {
-            throw AccessListException.of(file, "no policies: nobody could do anything");
+            throw AccessListException.of(file, "no policies: no client could do anything");
         }
         for (Map.Entry<String, Integer> role : roles.entrySet()) {
             if (!named.contains(role.getKey())) {

@@ -41,7 +41,7 @@ public class SecureChannelOptions extends ChannelOptions {
             throws IOException {
         if (certificates.isEmpty()) {
             if (name.isPresent()) {
-                throw new IllegalArgumentException("--as needs --certs: plaintext names nobody");
+                throw new IllegalArgumentException("--as needs --certs: plaintext names no client");
             }
             return InsecureChannelCredentials.create();
         }

@@ -16,8 +16,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import proglog.Bytes;
 
-/// A file that appears under its name when it is complete and on the disk, so that nobody reads a
-/// part of it. Immutable.
+/// A file that appears under its name when it is complete and on the disk, so that no process reads
+/// a part of it. Immutable.
 ///
 /// @param permissions such as `rw-------`; ignored where files have none
 record WholeFile(Path path, Bytes contents, String permissions) {

@@ -72,13 +72,13 @@ final class InvalidAccessListTest {
                 new Model(PLAIN.replace("[matchers]\n", ""), "no 'm =' in [matchers]"),
                 new Model(PLAIN.replace("m = ", "n = "), "no 'm =' in [matchers]"),
                 new Model(PLAIN + "m = true\n", ":16: a second 'm ='"),
-                new Model(PLAIN.replaceAll("m = .*", "m = true"), "allows everybody"),
+                new Model(PLAIN.replaceAll("m = .*", "m = true"), "allows every client"),
                 new Model(
                         PLAIN.replaceAll("m = .*", "m = 1 == 1 || r.sub == p.sub"),
-                        "allows everybody"),
+                        "allows every client"),
                 new Model(
                         PLAIN.replaceAll("e = .*", "e = !some(where (p.eft == deny))"),
-                        "allows everybody"),
+                        "allows every client"),
                 new Model(
                         PLAIN.replaceAll("e = .*", "e = some(where (p.eft == alow))"),
                         "unsupported effect"),

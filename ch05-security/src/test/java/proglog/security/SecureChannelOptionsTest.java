@@ -25,7 +25,7 @@ final class SecureChannelOptionsTest {
 
         assertThatThrownBy(() -> options("--as", "bob").credentials())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("--as needs --certs: plaintext names nobody");
+                .hasMessage("--as needs --certs: plaintext names no client");
     }
 
     @Test

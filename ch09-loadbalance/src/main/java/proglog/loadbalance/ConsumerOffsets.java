@@ -11,7 +11,7 @@ import proglog.cluster.v1.SavePositionRequest;
 import proglog.cluster.v1.StoredPosition;
 import proglog.grpc.Failures;
 
-/// The committed offsets of all consumers, for those who operate a cluster. For many threads.
+/// The committed offsets of all consumers, for a cluster's operators. For many threads.
 public final class ConsumerOffsets {
 
     private static final long TIMEOUT_SECONDS = 10;

@@ -18,7 +18,7 @@ export function item(one) {
   return entry;
 }
 
-// Whether somebody is about to choose an item, so that the list must not move.
+// Whether the user is about to choose an item, so that the list must not move.
 export function isHeld(list) {
   const points = matchMedia('(hover: hover)').matches && list.matches(':hover');
   return points || list.querySelector(':focus-visible') !== null;

@@ -91,7 +91,7 @@ final class ServerOptionsTest {
     @Test
     void rejectsANameWithoutCertificates() {
         assertThatThrownBy(() -> target("--as", "root").connect())
-                .hasMessage("--as needs --certs: plaintext names nobody");
+                .hasMessage("--as needs --certs: plaintext names no client");
     }
 
     // Writes this process's id to the first node's pid file.

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes the code of every README anew from the sources it names, so that nobody copies by hand.
+/// Writes the code of every README anew from the sources it names, so that none is copied by hand.
 public final class RefreshReadmes {
 
     private RefreshReadmes() {}

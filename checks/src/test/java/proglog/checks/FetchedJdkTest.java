@@ -96,7 +96,7 @@ final class FetchedJdkTest {
     }
 
     @Test
-    void asksWhoeverSitsAtATerminal() throws Exception {
+    void asksAtATerminal() throws Exception {
         makeATree(sha256(archive));
         String ask = "printf '\\n' | script -qec './proglog jdk' /dev/null";
 

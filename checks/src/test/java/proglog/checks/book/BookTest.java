@@ -63,7 +63,7 @@ final class BookTest {
     }
 
     @Test
-    void everyPageFitsAPhoneAndADesktopAndAsksNobodyElse() throws IOException {
+    void everyPageFitsAPhoneAndADesktopAndAsksNoOtherHost() throws IOException {
         List<String> wrong = new ArrayList<>();
         List<String> pages = new ArrayList<>(site.pages());
         pages.add("source/ch01-http-log/src/main/java/proglog/CommitLog.java.html");
