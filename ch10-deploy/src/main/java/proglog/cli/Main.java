@@ -100,12 +100,12 @@ public final class Main {
 
     private static SequencedMap<String, Supplier<Object>> commands(CommandContext context) {
         SequencedMap<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("produce", () -> new ProduceCommand(context));
-        commands.put("consume", () -> new ConsumeCommand(context));
-        commands.put("offsets", () -> new OffsetsCommand(context));
+        commands.put("produce", () -> new ClusterProduceCommand(context));
+        commands.put("consume", () -> new ClusterConsumeCommand(context));
+        commands.put("offsets", () -> new ClusterOffsetsCommand(context));
         commands.put("positions", () -> new PositionsCommand(context));
         commands.put("servers", () -> new ServersCommand(context));
-        commands.put("health", () -> new HealthCommand(context));
+        commands.put("health", () -> new ClusterHealthCommand(context));
         commands.put("up", () -> new UpCommand(context));
         commands.put("down", () -> new DownCommand(context));
         commands.put("kill", () -> new KillCommand(context));

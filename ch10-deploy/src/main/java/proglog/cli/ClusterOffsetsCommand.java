@@ -21,9 +21,9 @@ import proglog.loadbalance.Proglog;
         },
         footerHeading = "%nExamples:%n",
         footer = "  ./proglog offsets")
-final class OffsetsCommand extends ClientCommand {
+final class ClusterOffsetsCommand extends ClientCommand {
 
-    OffsetsCommand(CommandContext context) {
+    ClusterOffsetsCommand(CommandContext context) {
         super(context);
     }
 

@@ -38,7 +38,7 @@ import proglog.loadbalance.Proglog;
             "  ./proglog consume --format '%%o %%d %%s\\n'",
             "  ./proglog consume --name billing --follow"
         })
-final class ConsumeCommand extends ClientCommand {
+final class ClusterConsumeCommand extends ClientCommand {
 
     @Mixin private ConsumeOptions options = new ConsumeOptions();
 
@@ -50,7 +50,7 @@ final class ConsumeCommand extends ClientCommand {
                             + " position. After a crash the last records may be printed again.")
     private Optional<String> name = Optional.empty();
 
-    ConsumeCommand(CommandContext context) {
+    ClusterConsumeCommand(CommandContext context) {
         super(context);
     }
 

@@ -16,14 +16,14 @@ import proglog.grpc.LogServer;
 import proglog.grpc.LogService;
 
 /// What its help lists holds for a server of any chapter.
-final class ProduceCommandTest {
+final class ClusterProduceCommandTest {
 
     private final InMemoryLog log = new InMemoryLog();
     private final LogServer server;
     private final Path folder;
     private final TestCli cli;
 
-    ProduceCommandTest(@TempDir Path folder) throws IOException {
+    ClusterProduceCommandTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
         this.cli = TestCli.in(folder.resolve("cluster"));
         this.server =

@@ -19,7 +19,7 @@ import proglog.loadbalance.Proglog;
         exitCodeList = {"0:it does", "1:it does not, or does not answer", "2:wrong usage"},
         footerHeading = "%nExamples:%n",
         footer = {"  ./proglog health", "  ./proglog health --addr 127.0.0.1:8410"})
-final class HealthCommand extends ClientCommand {
+final class ClusterHealthCommand extends ClientCommand {
 
     private static final long TIMEOUT_SECONDS = 5;
 
@@ -29,7 +29,7 @@ final class HealthCommand extends ClientCommand {
             description = "One service, such as log.v1.Log. Default: the server as a whole.")
     private String service = "";
 
-    HealthCommand(CommandContext context) {
+    ClusterHealthCommand(CommandContext context) {
         super(context);
     }
 

@@ -41,11 +41,11 @@ import proglog.loadbalance.Proglog;
             "  find . -print0 | ./proglog produce -D '\\0'",
             "  tail -f access.log | ./proglog produce --addr proglog:///10.0.0.7:8400 --certs certs"
         })
-final class ProduceCommand extends ClientCommand {
+final class ClusterProduceCommand extends ClientCommand {
 
     @Mixin private ProduceOptions options = new ProduceOptions();
 
-    ProduceCommand(CommandContext context) {
+    ClusterProduceCommand(CommandContext context) {
         super(context);
     }
 
