@@ -19,8 +19,6 @@ import java.util.stream.Collectors;
 /// @param cache Java's ahead-of-time cache for that class path, if it exists
 record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cache) {
 
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
-
     /// The launcher with the Java and class path of this process.
     static NodeLauncher of(CommandContext context) throws IOException {
         Path flags = context.home().resolve("jvm.flags");
@@ -68,9 +66,6 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
 
     List<String> command(LocalNode node) {
         List<String> command = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            command.add(SETSID.toString()); // so that Ctrl-C does not stop the nodes
-        }
         command.add(java.toString());
         command.add("@" + flags);
         command.add("-Xmx512m");
@@ -84,6 +79,6 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
         command.addAll(List.of("-cp", classPath));
         command.addAll(List.of(Main.class.getName(), "serve"));
         command.addAll(List.of("--config-file", node.settings().toString()));
-        return command;
+        return ProcessControl.inOwnSession(command);
     }
 }

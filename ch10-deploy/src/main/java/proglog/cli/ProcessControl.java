@@ -1,16 +1,20 @@
 package proglog.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Stops, kills and pauses a process. For one thread only.
 public final class ProcessControl implements AutoCloseable {
 
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
     private static final Duration KILL_TIMEOUT = Duration.ofMinutes(1);
 
     private final ProcessHandle process;
@@ -19,6 +23,14 @@ public final class ProcessControl implements AutoCloseable {
     private ProcessControl(ProcessHandle process) {
         this.process = process;
         this.exitHook = Thread.ofPlatform().unstarted(process::destroyForcibly);
+    }
+
+    /// `command` in a session of its own, where the system has `setsid`. Ctrl-C does not reach it
+    /// there, and it has its own share of the processors (sched(7), "autogroup").
+    public static List<String> inOwnSession(List<String> command) {
+        return Files.isExecutable(SETSID)
+                ? Stream.concat(Stream.of(SETSID.toString()), command.stream()).toList()
+                : command;
     }
 
     /// Controls `process`, which outlives this JVM.

@@ -1,7 +1,6 @@
 package proglog.torture;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +22,6 @@ record NodeStarter(
         String engine,
         List<String> hosts) {
 
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
     private static final int GOSSIP_PORT = 8401;
     private static final int MEBIBYTE = 1024 * 1024;
     private static final List<String> JVM_FLAGS =
@@ -55,19 +53,13 @@ record NodeStarter(
     /// Starts `node`, and appends its output to its log file.
     ProcessControl start(TortureNode node, Mode mode) throws IOException {
         List<String> command = new ArrayList<>(node.commandPrefix());
-        if (Files.isExecutable(SETSID)) {
-            // Linux shares processors among sessions first (sched(7), "autogroup"). So the one
-            // thread of
-            // a starting node does not compete with each thread of the others.
-            command.addFirst(SETSID.toString());
-        }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_FLAGS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(program.java());
         command.addAll(arguments(node, mode));
         ProcessBuilder builder =
-                new ProcessBuilder(command)
+                new ProcessBuilder(ProcessControl.inOwnSession(command))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
         builder.environment().putAll(node.environment());
