@@ -159,7 +159,7 @@ need_java() {
     esac
 }
 
-# add_jars <folder>: its jars, to the class path in $path. Ours come first: chapter 8 has newer versions of classes that a
+# add_jars <folder>: its jars, to the class path in $path. Ours come first: the engine jraft has newer versions of classes that a
 # library brings, too. Chapter 10 is the very first: each chapter has a logback.xml, and the first one counts.
 add_jars() {
     for jar in "$1"/ch10*.jar "$1"/ch[!1]*.jar "$1"/[!c]*.jar "$1"/c[!h]*.jar; do

@@ -40,6 +40,9 @@
     <module>ch05-security</module>
     <module>ch06-observability</module>
     <module>ch07-discovery</module>
+    <module>engines/api</module>
+    <module>engines/jraft</module>
+    <module>engines/atomix</module>
     <module>ch08-consensus</module>
     <module>ch09-loadbalance</module>
     <module>ch10-deploy</module>
@@ -239,7 +242,22 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
-        <artifactId>ch08-consensus</artifactId>
+        <artifactId>ch08-engine-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch08-engine-atomix</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch08-engine-jraft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch08-engine-api</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -548,7 +566,7 @@
         <version>${jmh.version}</version>
       </dependency>
 
-      <!-- Other systems' clients, for a benchmark: nothing is compressed, nobody signs in. -->
+      <!-- Other systems' clients, for a benchmark: nothing is compressed, no client signs in. -->
       <dependency>
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>

@@ -59,6 +59,21 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
+        <artifactId>ch08-engine-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch08-engine-atomix</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch08-engine-jraft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
         <artifactId>ch09-loadbalance</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -16,20 +16,12 @@
 
   <properties>
     <!-- -Ppit; docs/mutations.md has the reasons -->
-    <pit.excludedClasses>*.Main,proglog.consensus.atomix.*,*.ReplicatedNode,*.NodeCommand,*.NodeOptions,*.NodeConfig,*.PeerChannel*,*.jraft.JRaftStateMachine*,*.jraft.ReadIndexRequests*,*.jraft.RpcStream*,*.jraft.VoterConnections*,*.jraft.JRaftConsensus*,*.jraft.PeerClient*,*.jraft.InboundStream*,*.jraft.PeerRpc*,*.jraft.JRaftStats*,*.jraft.Proposal,*.jraft.JRaftNode*,*.jraft.LeadershipTracker,*.jraft.JRaftOptions,*.jraft.SnapshotScheduler*,*.jraft.StateSnapshots,*.jraft.JRaftStorageFactory,*.jraft.ConfigurationChanges*</pit.excludedClasses>
+    <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeCommand,*.NodeOptions,*.NodeConfig</pit.excludedClasses>
     <pit.score>85</pit.score>
-    <pit.excludedTests>*ReplicatedLogTest,*ConsensusTest,*LostDiskTest,proglog.consensus.atomix.*</pit.excludedTests>
+    <pit.excludedTests>*ReplicatedLogTest,*ConsensusTest,*LostDiskTest</pit.excludedTests>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>jraft-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch01-http-log</artifactId>
@@ -55,24 +47,16 @@
       <artifactId>ch07-discovery</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-cluster</artifactId>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-primitive</artifactId>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-atomix</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-storage</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-utils</artifactId>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-jraft</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -80,15 +64,7 @@
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId>
@@ -117,6 +93,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-api</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
@@ -130,6 +112,11 @@
       <!-- LogServer needs it at run time. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -147,82 +134,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- other modules test with its contract for engines and its test clusters -->
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- SOFAJRaft's messages, compiled again: those in its jar come from an old protoc with a known vulnerability.
-           Ours must come before its jar on the class path. -->
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>messages-of-jraft</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.alipay.sofa</groupId>
-                  <artifactId>jraft-core</artifactId>
-                  <version>${jraft.version}</version>
-                  <classifier>sources</classifier>
-                  <includes>*.proto</includes>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/jraft-proto</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>messages-of-jraft</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <sourceDirectories>
-                <sourceDirectory>${project.build.directory}/jraft-proto</sourceDirectory>
-              </sourceDirectories>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- One generated class uses a deprecated member of another. The changed order of the modifiers keeps a second
-           run from replacing it again. -->
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>messages-of-jraft</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <replace file="${project.build.directory}/generated-sources/protobuf/com/alipay/sofa/jraft/rpc/RpcRequests.java" token="public final class RpcRequests {" value="@SuppressWarnings(&quot;deprecation&quot;) final public class RpcRequests {"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

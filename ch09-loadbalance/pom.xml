@@ -48,6 +48,15 @@
       <artifactId>ch08-consensus</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-jraft</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -98,7 +107,7 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch08-consensus</artifactId>
+      <artifactId>ch08-engine-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -16,7 +16,7 @@
 
   <properties>
     <!-- -Ppit; docs/mutations.md has the reasons -->
-    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ProduceCommand*,*.ConsumeCommand*,*.OffsetsCommand*,*.ServersCommand*,*.HealthCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Restore</pit.excludedClasses>
+    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterProduceCommand*,*.ClusterConsumeCommand*,*.ClusterOffsetsCommand*,*.ServersCommand*,*.ClusterHealthCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Restore</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.excludedTests>*RecoverTest,*LocalClusterTest,*ServeProcessTest,*BrowserTest,*RollingRestartTest</pit.excludedTests>
   </properties>
@@ -61,6 +61,14 @@
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch08-consensus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-jraft</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
@@ -138,7 +146,7 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch08-consensus</artifactId>
+      <artifactId>ch08-engine-api</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -54,6 +54,11 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>ch08-consensus</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>ch09-loadbalance</artifactId>
       <scope>test</scope>
     </dependency>
@@ -185,7 +190,6 @@
             <id>declared-is-used</id>
             <configuration>
               <usedDependencies>
-                <dependency>dev.proglog:ch01-http-log</dependency>
                 <dependency>dev.proglog:ch03-storage</dependency>
                 <dependency>dev.proglog:ch04-grpc</dependency>
                 <dependency>dev.proglog:ch05-security</dependency>

@@ -41,6 +41,11 @@
       <artifactId>ch08-consensus</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-api</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- what the image is made of: it has to be packaged before these tests run -->
     <dependency>
       <groupId>dev.proglog</groupId>

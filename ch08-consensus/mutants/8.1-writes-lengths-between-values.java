@@ -1,5 +1,5 @@
 // caught by: BatchCommandTest.keepsEverythingOfABatch
-// symptom: followers hold values that nobody has appended
+// symptom: followers hold values that no client has appended
 // in: BatchCommand
 static byte[] encode(Batch batch) {
     long size = LENGTHS + 4L * batch.size();

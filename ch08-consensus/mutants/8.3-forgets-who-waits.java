@@ -1,5 +1,5 @@
 // caught by: ReadableOffsetsTest.runsActionsInTheOrderOfTheirOffsets
-// symptom: appends are stored, and nobody is told
+// symptom: appends are stored, and no client is told
 // in: ReadableOffsets
 void move() {
     long next = Math.min(applied, stored.getAsLong());

@@ -35,7 +35,17 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <!-- for its logback.xml -->
       <artifactId>ch08-consensus</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch08-engine-jraft</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

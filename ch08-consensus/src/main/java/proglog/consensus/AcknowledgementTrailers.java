@@ -8,6 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import proglog.consensus.routing.Acknowledgement;
 
 /// Adds to the trailers of each answer which leader acknowledged the append, and in which term:
 /// `proglog-leader` and `proglog-term`. Immutable.

@@ -21,9 +21,9 @@ import proglog.Task;
 /// ```
 ///
 /// Numbers are big-endian.
-final class BatchCommand {
+public final class BatchCommand {
 
-    /// The version written, and the only one read.
+    /// The first byte of a batch. A new format needs an unused number: 2 is a `PositionCommand`.
     static final byte VERSION = 1;
 
     private static final int PRODUCER = 1;
@@ -73,7 +73,7 @@ final class BatchCommand {
     }
 
     /// Decodes a command. The values share its array.
-    static BatchCommand decode(Bytes command) {
+    public static BatchCommand decode(Bytes command) {
         if (command.isEmpty() || command.byteAt(0) != VERSION) {
             throw new CorruptLogException(
                     "a command of version %s; only version %s can be read"
@@ -112,7 +112,7 @@ final class BatchCommand {
     }
 
     /// When the values were appended, in nanoseconds since 1970.
-    long timeNanos() {
+    public long timeNanos() {
         return view.getLong(TIME);
     }
 
@@ -122,7 +122,7 @@ final class BatchCommand {
     }
 
     /// All values.
-    List<Bytes> values() {
+    public List<Bytes> values() {
         Bytes[] values = new Bytes[count];
         Values each = new Values();
         for (int i = 0; i < count; i++) {
@@ -132,14 +132,14 @@ final class BatchCommand {
     }
 
     /// The values from index `from` on; the first has index 0.
-    Values valuesFrom(int from) {
+    public Values valuesFrom(int from) {
         Values values = new Values();
         values.skip(from);
         return values;
     }
 
     /// Iterates over the values. For one thread only.
-    final class Values {
+    public final class Values {
 
         private int index;
         private int at = LENGTHS + 4 * count;
@@ -150,11 +150,11 @@ final class BatchCommand {
             }
         }
 
-        boolean hasNext() {
+        public boolean hasNext() {
             return index < count;
         }
 
-        Bytes next() {
+        public Bytes next() {
             int length = view.getInt(LENGTHS + 4 * index);
             Bytes value = bytes.slice(at, length);
             index++;

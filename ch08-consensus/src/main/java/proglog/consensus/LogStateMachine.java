@@ -15,6 +15,9 @@ import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.Producers;
 import proglog.Task;
+import proglog.consensus.positions.PositionCommand;
+import proglog.consensus.positions.SavedPositions;
+import proglog.consensus.records.AppliedRecords;
 
 /// The state of the log on each node: the next offset, the latest batches of each producer, and the
 /// positions that consumers saved. For many threads; one of them applies.

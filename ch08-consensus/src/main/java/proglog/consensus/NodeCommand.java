@@ -39,6 +39,7 @@ public abstract class NodeCommand extends ServerCommand {
 
     private static final Duration SLOW = Duration.ofSeconds(1);
     private static final Duration HEALTH_PERIOD = Duration.ofMillis(200);
+    private static final Duration READY_PERIOD = Duration.ofSeconds(1);
 
     @Mixin private NodeOptions node = new NodeOptions();
 
@@ -93,7 +94,7 @@ public abstract class NodeCommand extends ServerCommand {
                         server(clients, telemetry, joined.log()).start(node.rpcBind()),
                         LogServer::close);
         health.listen(server::serving);
-        parts.add(HealthWatch.start(health, HEALTH_PERIOD), HealthWatch::close);
+        parts.add(HealthWatch.start(health, HEALTH_PERIOD, READY_PERIOD), HealthWatch::close);
         health.started();
         parts.add(joined, ReplicatedNode::handOver);
         parts.add(health, Health::stopping);

@@ -9,9 +9,11 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import proglog.HostPort;
+import proglog.consensus.node.TimeoutConverter;
 import proglog.discovery.DiscoveryOptions;
 import proglog.discovery.Member;
 import proglog.discovery.MembershipConfig;
+import proglog.discovery.Periods;
 
 /// The options of a node of a cluster; a mixin for picocli, which fills it.
 public final class NodeOptions {
@@ -126,6 +128,7 @@ public final class NodeOptions {
     private MembershipConfig membership() {
         return discovery
                 .config()
+                .withPeriods(Periods.quiet())
                 .withTag(Member.RPC, self().rpcAddress())
                 .withTag(Member.RAFT, self().raftAddress());
     }

@@ -5,6 +5,9 @@ import java.util.OptionalLong;
 import proglog.Consistency;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.consensus.positions.PositionCommand;
+import proglog.consensus.records.ReadConsistency;
+import proglog.consensus.routing.AppendLimits;
 
 /// The positions of consumers, saved under their names for the whole cluster. They are replicated
 /// like records, and as safe. For many threads.
@@ -42,13 +45,13 @@ public final class Positions {
     /// same name.
     public void save(String name, long offset, Deadline deadline) {
         PositionCommand command = new PositionCommand(name, offset);
-        Appends.requireTime(deadline);
+        AppendLimits.requireTime(deadline);
         Leadership now = consensus.leadership();
         if (!now.isSelf()) {
             throw new NotLeaderException(config.self().name(), now.leader());
         }
-        Deadline most = Appends.earlier(deadline, config.patience());
-        Appends.await(consensus.propose(now.term(), command.encode()), most);
+        Deadline most = deadline.atMost(config.patience());
+        most.await(consensus.propose(now.term(), command.encode()));
     }
 
     /// The latest position of `name`: the result includes every save that was acknowledged before

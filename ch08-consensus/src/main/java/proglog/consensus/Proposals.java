@@ -16,10 +16,14 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.Task;
+import proglog.consensus.records.AppliedRecords;
+import proglog.consensus.records.RaftLogReader;
+import proglog.consensus.routing.Acknowledged;
+import proglog.consensus.tracing.ReplicationSpans;
 
 /// Proposes batches on the leader: each batch with a sequence once, and with times that never go
 /// back. For many threads.
-final class Proposals {
+public final class Proposals {
 
     private final Consensus<OffsetRange> consensus;
     private final LogStateMachine machine;
@@ -49,12 +53,12 @@ final class Proposals {
     }
 
     /// Proposes `batch`, if this node leads. Completes when this node can also read the records.
-    CompletableFuture<Acknowledged> submit(Batch batch) {
+    public CompletableFuture<Acknowledged> submit(Batch batch) {
         return submit(batch, consensus.leadership().term());
     }
 
     /// The same, if this node leads in the term `wanted`.
-    CompletableFuture<Acknowledged> submit(Batch batch, long wanted) {
+    public CompletableFuture<Acknowledged> submit(Batch batch, long wanted) {
         if (!consensus.leadership().isSelf()) {
             return CompletableFuture.failedFuture(notLeader());
         }
@@ -79,7 +83,7 @@ final class Proposals {
         }
     }
 
-    // The order of the two look-ups matters: a batch leaves `inFlight` only after it was applied.
+    // `inFlight` comes first: within a term, a batch leaves it only once it is applied or refused.
     @Task("8.4")
     private CompletableFuture<Acknowledged> proposeOnce(ProducerSequence sequence, byte[] command) {
         CompletableFuture<Acknowledged> earlier = inFlight.get(sequence);

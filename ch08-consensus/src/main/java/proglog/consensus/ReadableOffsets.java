@@ -13,7 +13,7 @@ import proglog.Task;
 /// For many threads.
 ///
 /// A record may be applied first: a majority without this node can commit it.
-final class ReadableOffsets {
+public final class ReadableOffsets {
 
     private final HighWaterMark mark = new HighWaterMark(0);
     private final LongSupplier stored;
@@ -26,16 +26,16 @@ final class ReadableOffsets {
     private record Waiting(long nextOffset, Runnable action) {}
 
     /// @param stored the offset of the first record that is not on this node's disk
-    ReadableOffsets(LongSupplier stored) {
+    public ReadableOffsets(LongSupplier stored) {
         this.stored = stored;
     }
 
-    HighWaterMark mark() {
+    public HighWaterMark mark() {
         return mark;
     }
 
     /// Everything below `nextOffset` has been applied.
-    void applied(long nextOffset) {
+    public void applied(long nextOffset) {
         applied = nextOffset;
         move();
     }
@@ -46,7 +46,7 @@ final class ReadableOffsets {
     /// advance is lost. The mark never goes back, for Raft truncates only entries that were not
     /// applied.
     @Task("8.3")
-    void move() {
+    public void move() {
         // In this order: an entry that is truncated between the two reads was not applied.
         long agreed = applied;
         long next = Math.min(agreed, stored.getAsLong());
@@ -63,7 +63,7 @@ final class ReadableOffsets {
 
     /// Runs `action` when everything below `nextOffset` can be read, or when this is closed.
     @Task("8.3")
-    void whenReadable(long nextOffset, Runnable action) {
+    public void whenReadable(long nextOffset, Runnable action) {
         if (!isDone(nextOffset)) {
             lock.lock();
             try {
@@ -83,12 +83,12 @@ final class ReadableOffsets {
     }
 
     /// Runs all waiting actions.
-    void release() {
+    public void release() {
         run(Long.MAX_VALUE);
     }
 
     /// Runs all waiting actions, and later ones at once.
-    void close() {
+    public void close() {
         lock.lock();
         try {
             mark.close();

@@ -18,6 +18,20 @@ import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
+import proglog.consensus.records.AppliedRecords;
+import proglog.consensus.records.CommitListener;
+import proglog.consensus.records.CopiedRecords;
+import proglog.consensus.records.RaftLogReader;
+import proglog.consensus.records.ReadConsistency;
+import proglog.consensus.records.ReplicaReads;
+import proglog.consensus.routing.Acknowledged;
+import proglog.consensus.routing.Acknowledgement;
+import proglog.consensus.routing.AppendLimits;
+import proglog.consensus.routing.Forwarding;
+import proglog.consensus.routing.LeaderWatch;
+import proglog.consensus.routing.PipelinedAppender;
+import proglog.consensus.routing.UnforwardedLog;
+import proglog.consensus.tracing.ForwardedTraces;
 import proglog.grpc.LogService;
 import proglog.grpc.ServerInfo;
 import proglog.observability.LogFailures;
@@ -59,7 +73,8 @@ public final class ReplicatedLog implements CommitLog {
         this.consensus = consensus;
         this.records = records;
         this.watch = new LeaderWatch();
-        this.readConsistency = new ReadConsistency(consensus, machine, records, watch, config);
+        this.readConsistency =
+                new ReadConsistency(consensus, machine::nextOffset, records, watch, config);
         this.forwarding = forwarding;
         this.reads =
                 new ReplicaReads(
@@ -134,9 +149,9 @@ public final class ReplicatedLog implements CommitLog {
 
     @Override
     public OffsetRange append(Batch batch, Deadline deadline) {
-        config.requireFits(batch);
+        AppendLimits.requireFits(batch, config.maxValueBytes());
         requireOpen();
-        Appends.requireTime(deadline);
+        AppendLimits.requireTime(deadline);
         Acknowledged done = route(batch, deadline);
         Acknowledgement.note(done);
         return done.offsets();
@@ -160,7 +175,7 @@ public final class ReplicatedLog implements CommitLog {
     /// Appends `batch` without blocking. Completes with its offsets, or with the exception that
     /// [#append] would throw. Several submitted batches may be appended in any order.
     public CompletableFuture<OffsetRange> submit(Batch batch, Deadline deadline) {
-        config.requireFits(batch);
+        AppendLimits.requireFits(batch, config.maxValueBytes());
         CompletableFuture<OffsetRange> done = new CompletableFuture<>();
         Thread.ofVirtual()
                 .name("submit")
@@ -233,8 +248,8 @@ public final class ReplicatedLog implements CommitLog {
                 .toList();
     }
 
-    /// The files of this node's log, oldest first. Their offsets are those of records, or, if the
-    /// engine lends its log, indexes of entries.
+    /// The files of this node's log, oldest first. If records are read from Raft's log
+    /// ([Engine#lendsLog]), their ranges are Raft's indexes; otherwise they are offsets.
     public List<SegmentInfo> segments() {
         requireOpen();
         return records.segments();

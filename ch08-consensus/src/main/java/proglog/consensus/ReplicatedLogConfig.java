@@ -3,8 +3,6 @@ package proglog.consensus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import proglog.Batch;
-import proglog.Bytes;
 import proglog.observability.Telemetry;
 
 /// The configuration of a [ReplicatedLog], besides its engine. Immutable.
@@ -23,9 +21,6 @@ public record ReplicatedLogConfig(
         int maxValueBytes,
         Telemetry telemetry) {
 
-    /// A batch may be as large as an entry of Raft's log: 24 MiB.
-    private static final int MAX_BATCH_BYTES = 24 * 1024 * 1024;
-
     private static final int MAX_VALUE_BYTES = 16 * 1024 * 1024;
 
     /// Rejects invalid values.
@@ -36,24 +31,6 @@ public record ReplicatedLogConfig(
         if (maxValueBytes < 0 || maxValueBytes > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(
                     "maxValueBytes is %s, must be from 0 to 16 MiB".formatted(maxValueBytes));
-        }
-    }
-
-    /// Rejects a batch that is too large.
-    void requireFits(Batch batch) {
-        long bytes = 4L * batch.size();
-        for (Bytes value : batch.values()) {
-            bytes += value.length();
-            if (value.length() > maxValueBytes) {
-                throw new IllegalArgumentException(
-                        "a value of %s bytes is over the limit of %s bytes"
-                                .formatted(value.length(), maxValueBytes));
-            }
-        }
-        if (bytes > MAX_BATCH_BYTES) {
-            throw new IllegalArgumentException(
-                    "a batch of %s bytes is over the limit of %s bytes"
-                            .formatted(bytes, MAX_BATCH_BYTES));
         }
     }
 

@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +13,7 @@ import proglog.Deadline;
 import proglog.consensus.atomix.AtomixConsensus;
 import proglog.consensus.course.CourseConsensus;
 import proglog.consensus.jraft.JRaftConsensus;
+import proglog.consensus.node.LeadershipTransfer;
 import proglog.consensus.rejoin.Rejoin;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.Membership;
@@ -29,7 +28,7 @@ public final class ReplicatedNode implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedNode.class);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(10);
 
     private final ReplicatedLog log;
     private final PeerNetwork network;
@@ -191,15 +190,13 @@ public final class ReplicatedNode implements AutoCloseable {
     private void awaitRemoval() {
         Consensus<?> consensus = log.consensus();
         Deadline deadline = Deadline.after(LEAVE_TIMEOUT);
-        while (consensus.nodes().size() > 1
-                && consensus.nodes().stream().anyMatch(node -> node.name().equals(self()))
-                && !deadline.hasPassed()) {
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
+        deadline.poll(POLL_PERIOD, () -> !isOneOfSeveral(consensus.nodes()));
         long last = consensus.stats().lastIndex();
-        while (consensus.stats().commitIndex() < last && !deadline.hasPassed()) {
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
+        deadline.poll(POLL_PERIOD, () -> consensus.stats().commitIndex() >= last);
+    }
+
+    private boolean isOneOfSeveral(List<ClusterNode> voters) {
+        return voters.size() > 1 && voters.stream().anyMatch(node -> node.name().equals(self()));
     }
 
     private String self() {

@@ -183,12 +183,12 @@ public final class Voters implements AutoCloseable {
             return; // it is tried again
         }
         try {
-            Appends.await(
-                    switch (change) {
-                        case VoterChange.Add(ClusterNode node) -> consensus.addVoter(node);
-                        case VoterChange.Remove(String name) -> consensus.removeVoter(name);
-                    },
-                    Deadline.after(CHANGE_TIMEOUT));
+            Deadline.after(CHANGE_TIMEOUT)
+                    .await(
+                            switch (change) {
+                                case VoterChange.Add(ClusterNode node) -> consensus.addVoter(node);
+                                case VoterChange.Remove(String name) -> consensus.removeVoter(name);
+                            });
             loggedFailures.clear();
             logger.info("voters changed: {}", change);
         } catch (CommitLogException failure) {

@@ -48,7 +48,7 @@ final class ConfigurationChange {
     }
 
     /// The last change is committed, and so is an entry of this term: without the latter, a change
-    /// from an earlier term that nobody here knows of could still be committed beside the new one.
+    /// from an earlier term that this leader lacks could still be committed beside the new one.
     private boolean isPossible() {
         return state.log().hasVotersWithin(state.commitIndex())
                 && state.log().termAt(state.commitIndex()) == state.currentTerm();
@@ -80,8 +80,8 @@ final class ConfigurationChange {
         }
     }
 
-    /// Whether this leader has lost its vote, and everybody who needs to know does: then it steps
-    /// down (thesis, section 4.2.2).
+    /// Whether this leader has lost its vote, and that is committed: then it steps down (thesis,
+    /// section 4.2.2).
     boolean hasRemovedLeader() {
         return !state.voters().contains(state.id())
                 && state.log().hasVotersWithin(state.commitIndex());

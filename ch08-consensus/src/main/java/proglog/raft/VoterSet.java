@@ -12,7 +12,7 @@ import proglog.Task;
 /// Each server uses the latest one in its log, committed or not (thesis, section 4.1).
 public final class VoterSet implements LogEntry.Content {
 
-    /// Nobody: what a server has that joins a cluster later.
+    /// No voters: what a server has that joins a cluster later.
     public static final VoterSet NONE = new VoterSet(List.of());
 
     private final List<String> servers; // sorted, each once

@@ -6,11 +6,11 @@ import proglog.Bytes;
 import proglog.ProducerSequence;
 
 /// Batches and commands for tests.
-final class Commands {
+public final class Commands {
 
     private Commands() {}
 
-    static Batch batch(String... values) {
+    public static Batch batch(String... values) {
         return Batch.of(Arrays.stream(values).map(Bytes::utf8).toList());
     }
 
@@ -23,7 +23,7 @@ final class Commands {
         return new Batch(batch(values).values(), new ProducerSequence(producer, sequence));
     }
 
-    static Bytes command(Batch batch, long timeNanos) {
+    public static Bytes command(Batch batch, long timeNanos) {
         byte[] command = BatchCommand.encode(batch);
         BatchCommand.stamp(command, timeNanos);
         return Bytes.wrap(command);

@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import java.nio.file.Path;
+import proglog.consensus.records.CopiedRecords;
 import proglog.storage.SegmentedLogConfig;
 
 /// Copied records that need no other node.

@@ -115,7 +115,19 @@ final class ForwardingTest {
     }
 
     @Test
-    @Tag("seconds")
+    void waitsForASlowLeaderWhileThereIsNoOther() throws InterruptedException {
+        try (var append =
+                Background.start(() -> a.log().append(numbered(1, "x"), Deadline.never()))) {
+            Background.until(() -> b.consensus().pending() == 1);
+            a.consensus().follow(5, Optional.empty()); // no second attempt can succeed now
+
+            b.consensus().commit();
+
+            assertThat(append.result()).isEqualTo(new OffsetRange(0, 1));
+        }
+    }
+
+    @Test
     void leavesAHangingLeaderForTheNextOne() throws InterruptedException {
         try (var append =
                 Background.start(() -> a.log().append(numbered(1, "x"), Deadline.never()))) {

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import proglog.Bytes;
 
 /// A state machine for tests that apply nothing.
-final class NoMachine implements StateMachine<String> {
+public final class NoMachine implements StateMachine<String> {
 
     @Override
     public String apply(long index, Bytes command) {

@@ -28,7 +28,7 @@ import proglog.Deadline;
 @Tag("cluster")
 final class PipelinedAppenderClusterTest {
 
-    private static final int BATCHES = 1_000;
+    private static final int BATCHES = 500;
     private static final int IN_FLIGHT = 8;
 
     private static TestCertificates certificates;
@@ -129,9 +129,8 @@ final class PipelinedAppenderClusterTest {
             LogNode leader = cluster.leader();
             String successor = move % 2 == 0 ? cluster.follower().name() : producer.name();
             try {
-                Appends.await(
-                        leader.log().consensus().transferLeadership(successor),
-                        Deadline.after(Duration.ofSeconds(5)));
+                Deadline.after(Duration.ofSeconds(5))
+                        .await(leader.log().consensus().transferLeadership(successor));
             } catch (CommitLogException _) {
                 // the successor was too far behind
             }

@@ -24,6 +24,8 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
+import proglog.consensus.positions.PositionCommand;
+import proglog.consensus.records.RaftLogReader;
 
 /// Positions are saved in the replicated log.
 final class PositionsTest {

@@ -20,6 +20,8 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
 import proglog.SettableClock;
+import proglog.consensus.records.RaftLogReader;
+import proglog.consensus.routing.Acknowledged;
 
 /// Which batches a leader proposes, and when it answers.
 @Tag("task-8.4")
@@ -232,6 +234,6 @@ final class ProposalsTest {
     }
 
     private static Acknowledged await(CompletableFuture<Acknowledged> done) {
-        return Appends.await(done, Deadline.after(Duration.ofSeconds(30)));
+        return Deadline.after(Duration.ofSeconds(30)).await(done);
     }
 }

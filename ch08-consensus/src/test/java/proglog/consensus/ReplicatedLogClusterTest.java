@@ -11,7 +11,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,20 +55,18 @@ final class ReplicatedLogClusterTest {
     }
 
     private LogCluster three() {
-        return three(config -> config.withElectionTimeout(Duration.ofMillis(500)));
+        return start(Duration.ofMillis(500), "a", "b", "c");
     }
 
-    private LogCluster three(UnaryOperator<ConsensusConfig> settings) {
+    private LogCluster start(Duration electionTimeout, String... founders) {
         LogCluster cluster =
                 LogCluster.start(
                         folder,
                         certificates,
                         engine,
                         InstantSource.system(),
-                        settings,
-                        "a",
-                        "b",
-                        "c");
+                        config -> config.withElectionTimeout(electionTimeout),
+                        founders);
         clusters.add(cluster);
         return cluster;
     }
@@ -291,7 +288,8 @@ final class ReplicatedLogClusterTest {
     void acceptsTheLargestValueAndManySmallOnes() {
         // Heartbeats wait behind the value while it is encrypted. That takes seconds here: the
         // compiler of the tests' JVM does not use the processor's instructions for AES.
-        LogCluster cluster = three(config -> config.withElectionTimeout(Duration.ofSeconds(4)));
+        LogCluster cluster = start(Duration.ofSeconds(4), "a");
+        cluster.join("b");
         Bytes largest = Bytes.wrap(new byte[16 * 1024 * 1024]);
 
         OffsetRange one = cluster.append(cluster.follower(), largest);

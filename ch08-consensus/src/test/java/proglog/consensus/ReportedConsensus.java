@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import proglog.Bytes;
 
 /// A consensus for which a test sets the stats, and the results of transfers. For many threads.
-final class ReportedConsensus implements Consensus<Integer> {
+public final class ReportedConsensus implements Consensus<Integer> {
 
     private final ScriptedConsensus<Integer> scripted =
             ScriptedConsensus.of(ScriptedConsensus.SELF);
@@ -25,33 +25,33 @@ final class ReportedConsensus implements Consensus<Integer> {
     }
 
     /// A consensus whose leadership is never transferred.
-    static ReportedConsensus open() {
+    public static ReportedConsensus open() {
         return new ReportedConsensus(UnaryOperator.identity());
     }
 
     /// One whose leadership is taken over as `transfer` says, which is given a future to complete
     /// or to replace.
-    static ReportedConsensus open(UnaryOperator<CompletableFuture<Void>> transfer) {
+    public static ReportedConsensus open(UnaryOperator<CompletableFuture<Void>> transfer) {
         return new ReportedConsensus(transfer);
     }
 
-    static ConsensusStats stats(ConsensusStats.Role role, Map<String, Long> lag) {
+    public static ConsensusStats stats(ConsensusStats.Role role, Map<String, Long> lag) {
         return new ConsensusStats(role, 4, 30, 20, 1, 31, 10, lag);
     }
 
     /// Makes it the leader, with this lag of the followers.
-    void lead(Map<String, Long> lag) {
+    public void lead(Map<String, Long> lag) {
         report(stats(ConsensusStats.Role.LEADER, lag));
         scripted.lead(4);
     }
 
     /// Sets its stats.
-    void report(ConsensusStats now) {
+    public void report(ConsensusStats now) {
         stats = now;
     }
 
     /// The nodes that were asked to take over, in order.
-    List<String> heirs() {
+    public List<String> heirs() {
         return List.copyOf(heirs);
     }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.Batch;
 import proglog.Bytes;
+import proglog.consensus.routing.AppendLimits;
 
 /// The configuration of a node's consensus and log.
 final class SettingsTest {
@@ -103,10 +104,12 @@ final class SettingsTest {
 
     @Test
     void acceptsValuesUpToTheLimit() {
-        values(4).requireFits(Batch.of(Bytes.utf8("1234")));
+        AppendLimits.requireFits(Batch.of(Bytes.utf8("1234")), values(4).maxValueBytes());
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> values(4).requireFits(Batch.of(Bytes.utf8("12345"))))
+                .isThrownBy(() ->
+                        AppendLimits.requireFits(
+                                Batch.of(Bytes.utf8("12345")), values(4).maxValueBytes()))
                 .withMessage("a value of 5 bytes is over the limit of 4 bytes");
     }
 
@@ -116,10 +119,12 @@ final class SettingsTest {
         Bytes half = Bytes.copyOf(new byte[12 * MIB - 4]);
         Bytes more = Bytes.copyOf(new byte[12 * MIB - 3]);
 
-        values(16 * MIB).requireFits(Batch.of(List.of(half, half)));
+        AppendLimits.requireFits(Batch.of(List.of(half, half)), values(16 * MIB).maxValueBytes());
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> values(16 * MIB).requireFits(Batch.of(List.of(half, more))))
+                .isThrownBy(() ->
+                        AppendLimits.requireFits(
+                                Batch.of(List.of(half, more)), values(16 * MIB).maxValueBytes()))
                 .withMessage("a batch of 25165825 bytes is over the limit of 25165824 bytes");
     }
 }

@@ -1,4 +1,4 @@
-/// What every engine must do.
+/// Tests of the replicated log, on a scripted engine and on real ones.
 @NullMarked
 package proglog.consensus;
 

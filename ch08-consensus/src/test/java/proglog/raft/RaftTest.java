@@ -76,7 +76,7 @@ final class RaftTest {
 
     @Test
     @Tag("task-8.12")
-    void aLeaderThatNobodyAnswersStepsDown() {
+    void aLeaderThatNoServerAnswersStepsDown() {
         Raft leader = servers.elect("a");
         servers.cutOff("a");
 
@@ -126,7 +126,7 @@ final class RaftTest {
     }
 
     @Test
-    void takesProposalsAgainWhenNobodyTookOver() {
+    void takesProposalsAgainWhenNoServerTookOver() {
         Raft leader = servers.elect("a");
         servers.cutOff("b");
         leader.transferLeadership("b");

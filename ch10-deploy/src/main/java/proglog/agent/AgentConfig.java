@@ -13,6 +13,7 @@ import proglog.consensus.EngineKind;
 import proglog.consensus.NodeConfig;
 import proglog.discovery.Member;
 import proglog.discovery.MembershipConfig;
+import proglog.discovery.Periods;
 import proglog.observability.TelemetryConfig;
 import proglog.security.TlsFiles;
 import proglog.storage.SegmentedLogConfig;
@@ -131,6 +132,7 @@ public record AgentConfig(
                                         .toString())
                         .withAdvertisedAddress(addresses.host())
                         .withClusterId(settings.text(Setting.CLUSTER_ID))
+                        .withPeriods(Periods.quiet())
                         .withTag(Member.RPC, self.rpcAddress())
                         .withTag(Member.RAFT, self.raftAddress());
         try {

@@ -75,7 +75,8 @@ public enum Setting {
     ELECTION_TIMEOUT(
             SettingType.TIMEOUT,
             "1s",
-            "how long a node waits for its leader before it starts an election; 300 means 300ms"),
+            "how long a node waits for its leader before it starts an election, from 100ms to 1m;"
+                    + " 300 means 300ms"),
     SEGMENT_BYTES(SettingType.BYTES, "64MiB", "size at which the log starts a new file"),
     SNAPSHOT_BYTES(SettingType.BYTES, "1GiB", "how much the log grows between two snapshots"),
     RETAIN_BYTES(

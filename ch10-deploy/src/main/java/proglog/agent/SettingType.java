@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import proglog.HostPort;
 import proglog.consensus.EngineKind;
-import proglog.consensus.TimeoutConverter;
+import proglog.consensus.node.TimeoutConverter;
 
 /// The types of settings. Each is parsed by the method of its name, which throws
 /// `IllegalArgumentException` for invalid text.

@@ -44,7 +44,7 @@ final class Blank {
     }
 
     /// The blank body of `method`, which stands in `source` and is a task. It gives the messages of
-    /// the solution: a test may compare them, and nobody can guess their words.
+    /// the solution: a test may compare them, and no reader can guess their words.
     static String body(Source source, Method method) {
         String margin = "\n" + " ".repeat(source.indent(method));
         String messages =

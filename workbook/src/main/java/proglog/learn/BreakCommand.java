@@ -58,7 +58,7 @@ record BreakCommand(Workbook workbook, PrintStream out) {
     }
 
     private int introduce(Chapter chapter, Mutant mutant) {
-        out.printf("one method of chapter %s is wrong now. What somebody saw:%n", chapter.number());
+        out.printf("one method of chapter %s is wrong now. What a user saw:%n", chapter.number());
         out.printf("  %s%n", mutant.symptom());
         out.printf(
                 "find it in %s and mend it; no test is named%n",

@@ -109,7 +109,7 @@ record Build(Path root, PrintStream out) {
         List<Path> modules = new ArrayList<>(List.of(module));
         for (Path entry : ClassPath.of(module).folders()) {
             if (entry.startsWith(root)) {
-                modules.add(root.resolve(root.relativize(entry).getName(0)));
+                modules.add(entry.resolve("../..").normalize()); // from its target/classes
             }
         }
         return modules.stream().distinct().toList();

@@ -41,7 +41,7 @@ record Course(Path root, Path home) {
                 : Optional.empty();
     }
 
-    /// The chapter that somebody calls `3`, `03` or `ch03`.
+    /// The chapter that a reader calls `3`, `03` or `ch03`.
     Chapter chapter(String called) {
         Optional<Chapter> found = Optional.empty();
         if (called.matches("(ch)?\\d{1,2}")) {
@@ -53,7 +53,7 @@ record Course(Path root, Path home) {
                         "there is no chapter '%s'; there are %s".formatted(called, numbers())));
     }
 
-    /// The task that somebody calls `3.2`.
+    /// The task that a reader calls `3.2`.
     Exercise exercise(String called) {
         TaskId task =
                 TaskId.parse(called)

@@ -80,17 +80,17 @@ public final class Main {
         String command = args.isEmpty() ? "" : args.getFirst();
         List<String> rest = args.subList(Math.min(1, args.size()), args.size());
         return switch (command) {
-            case "" -> new StatusCommand(workbook, out).next();
+            case "" -> new ProgressCommand(workbook, out).next();
             case "help", "--help", "-h" -> usage();
             case "doctor" -> new DoctorCommand(course, out).run();
-            case "start" -> new StartCommand(workbook, out).run(chapter(rest));
+            case "start" -> new StartChapterCommand(workbook, out).run(chapter(rest));
             case "check" -> check(rest);
             case "carry" -> new CheckCommand(workbook, out).carry(chapter(rest));
             case "hint" -> new HintCommand(workbook, out).run(exercise(rest), option(rest));
             case "solution" -> new SolutionCommand(workbook, out).run(exercise(rest), option(rest));
-            case "reset" -> new StartCommand(workbook, out).reset(exercise(rest));
+            case "reset" -> new StartChapterCommand(workbook, out).reset(exercise(rest));
             case "update" -> new UpdateCommand(workbook, out).run(chapter(rest));
-            case "status" -> new StatusCommand(workbook, out).run();
+            case "status" -> new ProgressCommand(workbook, out).run();
             case "break" -> new BreakCommand(workbook, out).run(chapter(rest), option(rest));
             case "cluster" -> new ClusterCommand(workbook, out).run(rest);
             case "prove" -> new ProveCommand(course, out).run(rest);

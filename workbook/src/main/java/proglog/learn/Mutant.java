@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Immutable.
 ///
 /// @param name its file, without `.java`
-/// @param symptom what somebody would see who runs the wrong code
+/// @param symptom what a user would see of the wrong code
 /// @param testClass the simple name of the test's class
 /// @param text the method as the mutant has it
 record Mutant(

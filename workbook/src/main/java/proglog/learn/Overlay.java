@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// reference plays what is still blank. Immutable.
 ///
 /// @param texts what is compiled, by name
-/// @param blank the tasks that nobody has written yet
+/// @param blank the tasks that the reader has not written yet
 record Overlay(Chapter chapter, Map<String, String> texts, Set<TaskId> blank) {
 
     /// All of the reader's files; the tasks in `tested` stay blank if they are.

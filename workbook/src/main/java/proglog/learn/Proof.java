@@ -102,7 +102,7 @@ public final class Proof {
     }
 
     private void starterCompiles() {
-        Map<String, String> starters = StartCommand.starters(chapter);
+        Map<String, String> starters = StartChapterCommand.starters(chapter);
         compile("starter", starters, "-g");
     }
 

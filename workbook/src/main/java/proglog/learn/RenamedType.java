@@ -20,6 +20,15 @@ record RenamedType(int chapter, String before, String now) {
                     new RenamedType(7, "Roster", "MembershipView"),
                     new RenamedType(7, "Sighting", "MemberState"),
                     new RenamedType(8, "DerivedRecords", "RaftLogReader"),
+                    new RenamedType(8, "Acknowledged", "proglog.consensus.routing.Acknowledged"),
+                    new RenamedType(8, "Forwarding", "proglog.consensus.routing.Forwarding"),
+                    new RenamedType(8, "LeaderWatch", "proglog.consensus.routing.LeaderWatch"),
+                    new RenamedType(
+                            8, "AppliedRecords", "proglog.consensus.records.AppliedRecords"),
+                    new RenamedType(
+                            8, "SavedPositions", "proglog.consensus.positions.SavedPositions"),
+                    new RenamedType(
+                            8, "ReplicationSpans", "proglog.consensus.tracing.ReplicationSpans"),
                     new RenamedType(9, "Parcel", "ProducerBatch"),
                     new RenamedType(9, "Sending", "PendingSend"),
                     new RenamedType(10, "LocalNode", "LocalStatus"),

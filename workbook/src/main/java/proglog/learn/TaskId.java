@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// What a task is called: its chapter and its place there, such as `3.2`. Immutable.
 record TaskId(int chapter, int number) implements Comparable<TaskId> {
 
-    /// How the message of a method begins that nobody has written.
+    /// How the message of an unwritten method begins.
     static final String TODO = "TODO task ";
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,2})\\.(\\d{1,2})");
@@ -27,7 +27,7 @@ record TaskId(int chapter, int number) implements Comparable<TaskId> {
         return "task-" + this;
     }
 
-    /// What the method says as long as nobody has written it.
+    /// What the method says as long as the reader has not written it.
     String todo() {
         return TODO + this;
     }

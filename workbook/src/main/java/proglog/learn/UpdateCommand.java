@@ -30,7 +30,7 @@ record UpdateCommand(Workbook workbook, PrintStream out) {
             }
         }
         List<Source> starters =
-                StartCommand.starters(chapter).entrySet().stream()
+                StartChapterCommand.starters(chapter).entrySet().stream()
                         .map(file -> Source.parse(file.getKey(), file.getValue()))
                         .toList();
         Set<String> types =

@@ -49,9 +49,9 @@ record Module(Path root, String path) {
         return root.resolve(path);
     }
 
-    /// Whether it is what a reader of the course works with: a chapter or an example.
+    /// Whether it is what a reader of the course works with: a chapter, an engine or an example.
     boolean isCourse() {
-        return path.matches("ch\\d\\d-.*") || path.startsWith("examples/");
+        return path.matches("(ch\\d\\d-|engines/|examples/).*");
     }
 
     /// `ch03` and `kv` as well as the whole path.
@@ -61,6 +61,6 @@ record Module(Path root, String path) {
 
     /// `ch03`, `kv`
     String shortName() {
-        return path.matches("ch\\d\\d-.*") ? path.substring(0, 4) : path.replace("examples/", "");
+        return path.matches("ch\\d\\d-.*") ? path.substring(0, 4) : path.replaceFirst(".*/", "");
     }
 }

@@ -54,7 +54,7 @@ final class BodyInserterTest {
     }
 
     @Test
-    void aBlankMethodThatNobodyCallsIsNeedless() {
+    void aBlankMethodThatIsNeverCalledIsNeedless() {
         Source blank = Source.parse("Calc.java", Blank.starter(REFERENCE));
         Method twice = blank.tasks().getFirst();
         Source own = Source.parse("Calc.java", blank.with(Map.of(twice, "{ return 2 * a; }")));

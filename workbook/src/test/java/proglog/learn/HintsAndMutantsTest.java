@@ -84,7 +84,7 @@ final class HintsAndMutantsTest {
     }
 
     @Test
-    void refusesATaskThatIsGreenWhenBlankAndAMutantThatNobodyNotices() throws IOException {
+    void refusesATaskThatIsGreenWhenBlankAndAMutantThatNoTestNotices() throws IOException {
         toy.write(
                 "ch03-toy/mutants/3.2-is-right.java", mutant("TwiceTest.doublesANumber", "a + a"));
         toy.write("ch03-toy/hints/3.2.md", "## 1\n\nonly one\n");

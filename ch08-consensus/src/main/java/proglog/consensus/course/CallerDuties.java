@@ -82,7 +82,7 @@ final class CallerDuties<R> implements RaftThread.Duties {
         if (!view.voters().equals(before.voters())) {
             leadership.nodesChanged();
         }
-        // Callers who hear of the end of their calls see what has changed.
+        // A caller whose call has ended sees what has changed.
         reads.end(applier);
         changes.proceed(raft);
         snapshots.proceed();

@@ -74,7 +74,7 @@ final class OutputStore {
         try {
             storage.store(output);
         } catch (IOException | LogUnavailableException e) {
-            if (!storage.isWritable()) { // a sync has failed: nobody knows what is on the disk
+            if (!storage.isWritable()) { // a sync has failed: what the disk has is unknown
                 throw e;
             }
             if (obstacle.isEmpty()) {

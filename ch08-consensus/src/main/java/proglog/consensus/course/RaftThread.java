@@ -17,7 +17,7 @@ import proglog.raft.Raft;
 /// ```
 final class RaftThread implements AutoCloseable {
 
-    /// What else is done on this thread, for those who call this node.
+    /// What else is done on this thread, for this node's callers.
     interface Duties {
 
         /// Before Raft is asked what to do.
@@ -76,7 +76,7 @@ final class RaftThread implements AutoCloseable {
                                 Math.min(untilTimer(), TimeUnit.NANOSECONDS.toMillis(stepNanos))));
             }
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); // nobody does
+            Thread.currentThread().interrupt(); // no other thread interrupts this one
         } catch (IOException | RuntimeException e) {
             duties.fail(e);
         } finally {

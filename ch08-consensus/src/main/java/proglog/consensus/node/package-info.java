@@ -1,4 +1,5 @@
-/// The health of a node of a cluster. Start with [NodeChecks].
+/// Parts of a whole node: its health, its time-outs as users type them, and its last step as
+/// leader. Start with [NodeChecks].
 @NullMarked
 package proglog.consensus.node;
 

@@ -61,7 +61,7 @@ final class Scheduler {
         return nowMillis;
     }
 
-    /// Cuts `servers` off from all others, and connects everybody else.
+    /// Cuts `servers` off from all others, and connects those with each other.
     void cutOff(Set<String> servers) {
         cutOff.clear();
         cutOff.addAll(servers);

@@ -17,6 +17,7 @@ record SeedRange(long first, long last) {
     private static final int FIRST_BLOCK = 10;
     private static final int LARGEST_BLOCK = 100;
     private static final int FAILURES = 3; // to choose from
+    private static final int RARE = 100; // after so many runs, one failure is enough
     private static final int SHRUNK = 2; // of these, the shortest: a long one takes seconds
 
     /// Runs them all, on all processors, until something goes wrong. Returns the easiest to
@@ -31,7 +32,7 @@ record SeedRange(long first, long last) {
         List<FailedRun> failures = new ArrayList<>();
         int block = FIRST_BLOCK;
         long seed = first;
-        while (seed <= last && failures.size() < FAILURES) {
+        while (seed <= last && failures.size() < (seed - first < RARE ? FAILURES : 1)) {
             long end = Math.min(last, seed + block - 1);
             failures.addAll(new SeedRange(seed, end).failures(chosen));
             seed += block;

@@ -64,7 +64,7 @@ final class SimulatedCluster {
             perform(timed, server);
             return server.proceed();
         } catch (PropertyViolation | UnsupportedOperationException e) {
-            throw e; // the latter is a method that nobody has written yet
+            throw e; // the latter is a method that the reader has not written yet
         } catch (RuntimeException e) {
             throw new PropertyViolation(
                     RaftProperty.NO_FAILURE,

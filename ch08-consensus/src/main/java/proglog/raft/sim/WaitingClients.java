@@ -90,7 +90,7 @@ final class WaitingClients {
         return !newReads.isEmpty() || !reads.isEmpty();
     }
 
-    /// The server has crashed: nobody will know what became of the requests.
+    /// The server has crashed: no client will know what became of the requests.
     void forget() {
         appends.clear();
         newReads.clear();

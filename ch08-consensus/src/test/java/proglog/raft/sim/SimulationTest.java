@@ -16,10 +16,12 @@ final class SimulationTest {
 
     private static final Path PAGE = Path.of("target/raft-story.html");
 
+    // The seeds that the next two tests leave out.
     @Test
     @Tag("seconds")
     void everyPropertyHoldsWhateverGoesWrong() throws IOException {
-        requireNoMistake(2000, _ -> true);
+        requireNoMistake(
+                2000, seed -> seed >= 1000 || !(isForCrashes(seed) || isForSnapshots(seed)));
     }
 
     @Test
@@ -31,14 +33,22 @@ final class SimulationTest {
     @Tag("task-8.11")
     @Tag("task-8.12")
     void everyPropertyHoldsWhenServersCrash() throws IOException {
-        requireNoMistake(1000, seed -> seed < 300 || Simulation.has(Trouble.CRASH, seed));
+        requireNoMistake(1000, SimulationTest::isForCrashes);
     }
 
     @Test
     @Timeout(60)
     @Tag("task-8.13")
     void everyPropertyHoldsWhenServersTakeSnapshots() throws IOException {
-        requireNoMistake(1000, seed -> seed < 100 || Simulation.has(Trouble.SNAPSHOT, seed));
+        requireNoMistake(1000, SimulationTest::isForSnapshots);
+    }
+
+    private static boolean isForCrashes(long seed) {
+        return seed < 300 || Simulation.has(Trouble.CRASH, seed);
+    }
+
+    private static boolean isForSnapshots(long seed) {
+        return seed < 100 || Simulation.has(Trouble.SNAPSHOT, seed);
     }
 
     private static void requireNoMistake(long seeds, LongPredicate chosen) throws IOException {

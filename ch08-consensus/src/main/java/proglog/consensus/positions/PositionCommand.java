@@ -1,0 +1,72 @@
+package proglog.consensus.positions;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import proglog.Bytes;
+import proglog.CorruptLogException;
+import proglog.consensus.Positions;
+
+/// The command that saves a consumer's position under a name. Immutable.
+///
+/// ```
+///   byte  0      1          9
+///        +------+----------+---------------+
+///        |kind 2| offset   | name, UTF-8   |
+///        |1 byte| 8 bytes  | 1..255 bytes  |
+///        +------+----------+---------------+
+/// ```
+///
+/// Numbers are big-endian.
+///
+/// @param name the consumer's name
+/// @param offset the offset of the next record it will read
+public record PositionCommand(String name, long offset) {
+
+    /// Its first byte, which tells it from a `BatchCommand`.
+    static final byte KIND = 2;
+
+    private static final int NAME = 1 + Long.BYTES;
+
+    /// Rejects a name that is empty or too long, and a negative offset.
+    public PositionCommand {
+        int length = name.getBytes(StandardCharsets.UTF_8).length;
+        if (length == 0 || length > Positions.MAX_NAME_BYTES) {
+            throw new IllegalArgumentException(
+                    "the name of a position has 1 to %s bytes, this one %s"
+                            .formatted(Positions.MAX_NAME_BYTES, length));
+        }
+        if (offset < 0) {
+            throw new IllegalArgumentException("a position is 0 or more, not " + offset);
+        }
+    }
+
+    /// Whether `command` saves a position.
+    public static boolean isOne(Bytes command) {
+        return !command.isEmpty() && command.byteAt(0) == KIND;
+    }
+
+    public Bytes encode() {
+        byte[] text = name.getBytes(StandardCharsets.UTF_8);
+        return Bytes.wrap(
+                ByteBuffer.allocate(NAME + text.length)
+                        .put(KIND)
+                        .putLong(offset)
+                        .put(text)
+                        .array());
+    }
+
+    /// Decodes a command for which [#isOne] is true.
+    public static PositionCommand decode(Bytes command) {
+        if (command.length() <= NAME) {
+            throw new CorruptLogException(
+                    "a command of %s bytes cannot hold a position".formatted(command.length()));
+        }
+        try {
+            return new PositionCommand(
+                    command.slice(NAME, command.length() - NAME).toUtf8(),
+                    command.asByteBuffer().getLong(1));
+        } catch (IllegalArgumentException refused) {
+            throw new CorruptLogException("a command holds no position", refused);
+        }
+    }
+}

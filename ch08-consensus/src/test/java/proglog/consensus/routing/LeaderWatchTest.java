@@ -1,0 +1,63 @@
+package proglog.consensus.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import proglog.Background;
+import proglog.Deadline;
+
+/// Whether a thread may retry.
+final class LeaderWatchTest {
+
+    private static final Deadline LATER = Deadline.after(Duration.ofMinutes(10));
+    private static final Deadline NOW = Deadline.after(Duration.ZERO);
+
+    private final LeaderWatch watch = new LeaderWatch();
+
+    @Test
+    void countsTheChanges() {
+        watch.change();
+        watch.change();
+
+        assertThat(watch.changes()).isEqualTo(2);
+    }
+
+    @Test
+    void aChangeAllowsARetry() {
+        watch.change();
+
+        assertThat(watch.canTryAgain(0, LATER)).isTrue();
+    }
+
+    @Test
+    void aShortPauseAllowsARetry() {
+        assertThat(watch.canTryAgain(0, LATER)).isTrue();
+    }
+
+    @Test
+    void thereIsNoRetryAfterTheDeadline() {
+        watch.change();
+
+        assertThat(watch.canTryAgain(0, NOW)).isFalse();
+    }
+
+    @Test
+    void thereIsNoRetryAfterClosing() {
+        watch.close();
+
+        assertThat(watch.canTryAgain(0, LATER)).isFalse();
+    }
+
+    @Test
+    void thereIsNoRetryForAnInterruptedThread() throws InterruptedException {
+        try (var asks =
+                Background.start(() -> {
+                    Thread.currentThread().interrupt();
+                    boolean canTryAgain = watch.canTryAgain(0, LATER);
+                    return !canTryAgain && Thread.interrupted();
+                })) {
+            assertThat(asks.result()).isTrue();
+        }
+    }
+}

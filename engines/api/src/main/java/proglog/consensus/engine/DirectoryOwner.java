@@ -1,0 +1,68 @@
+package proglog.consensus.engine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import proglog.storage.DurableFiles;
+
+/// The node that owns a data directory. A file there names it, so that no other node starts with
+/// its votes and entries. Immutable.
+///
+/// @param clusterId the cluster of the node
+/// @param nodeName its name there
+public record DirectoryOwner(String clusterId, String nodeName) {
+
+    private static final String NAME = "node";
+    private static final String UNFINISHED = "unfinished";
+
+    /// Takes `directory` for this node. Fails if another node owns it.
+    public void claim(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve(NAME))) {
+            write(directory);
+        }
+        DirectoryOwner found = read(directory);
+        if (!found.equals(this)) {
+            throw new IOException(
+                    "%s belongs to node '%s' of cluster '%s', this is node '%s' of cluster '%s'"
+                            .formatted(
+                                    directory,
+                                    found.nodeName,
+                                    found.clusterId,
+                                    nodeName,
+                                    clusterId));
+        }
+    }
+
+    /// Reads the owner of `directory`. Fails if it has none.
+    public static DirectoryOwner read(Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
+        if (!Files.exists(file)) {
+            throw new IOException("%s holds no node's data".formatted(directory));
+        }
+        List<String> lines = Files.readAllLines(file);
+        if (lines.equals(List.of(UNFINISHED))) {
+            throw new IOException(
+                    "%s holds an unfinished restore: delete it, and restore again"
+                            .formatted(directory));
+        }
+        return lines.size() == 2
+                ? new DirectoryOwner(lines.getFirst(), lines.getLast())
+                : new DirectoryOwner("?", "?");
+    }
+
+    /// Makes this node the owner of `directory`, even if another node owned it.
+    public void write(Path directory) throws IOException {
+        write(directory, "%s%n%s%n".formatted(clusterId, nodeName));
+    }
+
+    /// Marks `directory` as unfinished: no node starts there.
+    public static void unfinished(Path directory) throws IOException {
+        write(directory, UNFINISHED + System.lineSeparator());
+    }
+
+    private static void write(Path directory, String text) throws IOException {
+        DurableFiles.createDirectories(directory);
+        DurableFiles.replace(directory.resolve(NAME), text);
+    }
+}

@@ -1,0 +1,64 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// A token bucket that throttles follower catch-up while appends are in progress. For many threads.
+///
+/// Catch-up needs the same disks and processors as appends. While there are appends, followers
+/// catch up with [#BYTES_PER_SECOND] and twice the bytes of the appends, so always faster than the
+/// log grows. Without appends there is no limit. Times are those of [System#nanoTime].
+final class CatchUpThrottle {
+
+    /// Nine tenths of the 117 MB/s that TCP carries over gigabit Ethernet, the slowest usual link
+    /// between servers. On a full link, heartbeats and appends would wait in its queues.
+    static final long BYTES_PER_SECOND = 117_000_000L * 9 / 10;
+
+    /// How many bytes are sent before the throttle takes effect.
+    static final long BURST_BYTES = 8_000_000;
+
+    /// How long after an append the throttle stays in effect.
+    static final long EXPECTED_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /// The longest pause. JRaft would take an answer that comes much later for lost.
+    static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final int SHARE = 2;
+    private static final double NANOS_PER_BYTE = 1e9 / BYTES_PER_SECOND;
+    private static final long BURST_NANOS = nanos(BURST_BYTES);
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private long urgentUntil; // guarded by lock
+    private long paidUntil; // the sent bytes have used up the time until then; guarded by lock
+
+    /// Starts at the time `now`.
+    CatchUpThrottle(long now) {
+        this.urgentUntil = now;
+        this.paidUntil = now - BURST_NANOS;
+    }
+
+    /// The pause in nanoseconds after `request`, which is sent at `now`. A request is urgent if it
+    /// has an entry that is not committed yet: then there is no pause.
+    long pauseAfter(AppendEntriesRequest request, long now) {
+        long last = request.getPrevLogIndex() + request.getEntriesCount();
+        boolean isUrgent = request.getCommittedIndex() < last;
+        long bytes = request.getData().size();
+        long nanos = nanos(isUrgent ? -SHARE * bytes : bytes);
+        lock.lock();
+        try {
+            paidUntil = now + Math.clamp(paidUntil - now + nanos, -BURST_NANOS, MAX_PAUSE_NANOS);
+            if (isUrgent) {
+                urgentUntil = now + EXPECTED_NANOS;
+                return 0;
+            }
+            return urgentUntil - now > 0 ? Math.max(0, paidUntil - now) : 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static long nanos(long bytes) {
+        return (long) (bytes * NANOS_PER_BYTE);
+    }
+}

@@ -1,0 +1,139 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.ApplyTaskMode;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import com.alipay.sofa.jraft.util.Utils;
+import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.PeerNetwork;
+
+/// The options of a JRaft node, and its network: JRaft hands its options to [PeerRpcClient]. For
+/// many threads, once they are set.
+final class JRaftOptions extends NodeOptions {
+
+    static final int QUEUE = 4096;
+
+    private static final int MIB = 1024 * 1024;
+    private static final int SENDERS = 4;
+
+    private final PeerNetwork network;
+    private final RaftLog log;
+    private final CatchUpMargin catchUpMargin;
+
+    private JRaftOptions(PeerNetwork network, RaftLog log, int electionMillis) {
+        this.network = network;
+        this.log = log;
+        this.catchUpMargin = new CatchUpMargin(TimeUnit.MILLISECONDS.toNanos(electionMillis));
+    }
+
+    /// Sizes JRaft's buffers and thread pools; must be called before JRaft is used. System
+    /// properties that are set already stay.
+    ///
+    /// JRaft caches no buffers: each sending thread would keep many of a MiB. The buffer for a
+    /// piece of a snapshot starts with its full size, for it grows by a KiB at a time. The pools
+    /// have a thread for each possible callback, for JRaft loses a callback without a thread.
+    static void size() {
+        setUnlessSet("jraft.recyclers.maxCapacityPerThread", 0);
+        setUnlessSet("jraft.byte_buf.size", MIB);
+        setUnlessSet("jraft.closure.threadpool.size.max", QUEUE);
+        setUnlessSet("jraft.rpc.closure.threadpool.size.max", QUEUE);
+    }
+
+    private static void setUnlessSet(String property, int value) {
+        if (System.getProperty(property) == null) {
+            System.setProperty(property, Integer.toString(value));
+        }
+    }
+
+    /// JRaft's name for `node`: its Raft address.
+    static PeerId peer(ClusterNode node) {
+        PeerId peer = new PeerId();
+        if (!peer.parse(node.raftAddress())) {
+            throw new IllegalArgumentException(
+                    "the raft address of %s is '%s', must be host:port"
+                            .formatted(node.name(), node.raftAddress()));
+        }
+        return peer;
+    }
+
+    static JRaftOptions of(ConsensusConfig config, PeerNetwork network, RaftLog log) {
+        int electionMillis = Math.toIntExact(config.electionTimeout().toMillis());
+        JRaftOptions options = new JRaftOptions(network, log, electionMillis);
+        // JRaft checks its leader only once in this time. With a shorter one, it reacts after the
+        // configured time-out on average.
+        options.setElectionTimeoutMs(electionMillis * 4 / 5);
+        Configuration founders = new Configuration();
+        config.founders().forEach(node -> founders.addPeer(peer(node)));
+        options.setInitialConf(founders);
+        options.setRaftOptions(raft(electionMillis));
+        options.setLogUri(config.directory().resolve("log").toString());
+        options.setRaftMetaUri(config.directory().toString());
+        options.setSnapshotUri(snapshots(config.directory()).toString());
+        options.setDisableCli(true);
+        options.setSnapshotIntervalSecs(0); // the growth of the log triggers them
+        options.setApplyTaskMode(ApplyTaskMode.NonBlocking);
+        options.setRpcConnectTimeoutMs(100); // a candidate connects while it holds the node's lock
+        options.setRpcDefaultTimeout(Math.max(1_000, 2 * electionMillis));
+        options.setTimerPoolSize(2);
+        shareTimers(options);
+        options.setRpcProcessorThreadPoolSize(6);
+        options.setAppendEntriesExecutors(
+                DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
+                        SENDERS,
+                        "raft-append-send",
+                        Utils.MAX_APPEND_ENTRIES_TASKS_PER_THREAD,
+                        true));
+        return options;
+    }
+
+    // A timer of the node's own would wake every millisecond, even if nothing is due.
+    private static void shareTimers(NodeOptions options) {
+        options.setSharedElectionTimer(true);
+        options.setSharedVoteTimer(true);
+        options.setSharedStepDownTimer(true);
+        options.setSharedSnapshotTimer(true);
+    }
+
+    private static RaftOptions raft(int electionMillis) {
+        RaftOptions options = new RaftOptions();
+        options.setSync(true);
+        options.setSyncMeta(true);
+        options.setMaxBodySize(MIB);
+        options.setMaxAppendBufferSize(MIB);
+        options.setMaxByteCountPerRpc(MIB);
+        options.setMaxReplicatorInflightMsgs(4); // of a MiB each, for each follower
+        options.setDisruptorBufferSize(QUEUE);
+        options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe); // clocks jump, processes pause
+        // Heartbeats are much of an idle node's work. A short time-out cannot spare any.
+        options.setElectionHeartbeatFactor(electionMillis < 1_000 ? 10 : 5);
+        options.setMaxElectionDelayMs(Math.max(50, electionMillis * 2 / 5));
+        return options;
+    }
+
+    /// The snapshots of a node that keeps everything in `directory`.
+    static Path snapshots(Path directory) {
+        return directory.resolve("snapshots");
+    }
+
+    PeerNetwork network() {
+        return network;
+    }
+
+    // JRaft asks for it when a node is to become a voter, until the node has caught up.
+    @Override
+    public int getCatchupMargin() {
+        List<RaftEntry> configurations = log.configurations();
+        return catchUpMargin.entries(
+                System.nanoTime(),
+                log.nextIndex() - 1,
+                configurations.isEmpty() ? 0 : configurations.getLast().index());
+    }
+}

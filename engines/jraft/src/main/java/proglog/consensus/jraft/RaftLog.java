@@ -1,0 +1,372 @@
+package proglog.consensus.jraft;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import proglog.Batch;
+import proglog.Bytes;
+import proglog.Deadline;
+import proglog.HighWaterMark;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.consensus.CommandLog;
+import proglog.consensus.Measure;
+import proglog.consensus.StoredEntry;
+import proglog.storage.RetentionClock;
+import proglog.storage.SegmentInfo;
+import proglog.storage.SegmentedLog;
+import proglog.storage.StorageListener;
+
+/// Raft's log in a [SegmentedLog] of chapter 3, whose offsets are Raft's indexes. For many threads.
+///
+/// Appended entries are synced. To open it takes as long as to read its last segment. It fails as a
+/// [proglog.CommitLog] does.
+final class RaftLog implements CommandLog, AutoCloseable {
+
+    private static final long MAX_BATCH_BYTES = 32 * 1024 * 1024;
+
+    private final LogFiles files;
+    private final StagedLog staged;
+    private final WriteRetry retry = new WriteRetry();
+    private final Function<Bytes, Measure> measure;
+    private final Retention retention;
+    private final RetentionClock clock;
+    private final TailCache newest = new TailCache();
+    private final EntrySearch search = new EntrySearch(this::header);
+    private final ConfigurationCache configurations = new ConfigurationCache(this::entry);
+    private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
+    private final HighWaterMark stored;
+    private final ReentrantLock changing = new ReentrantLock(); // held during each change
+    private final AtomicLong epoch = new AtomicLong();
+    private volatile LogEnd end; // written under changing
+    private volatile Optional<String> lastFailure = Optional.empty(); // written by JRaft's threads
+    private volatile long floor = 1; // Raft needs all entries from here on; written under changing
+
+    private RaftLog(
+            LogFiles files,
+            Function<Bytes, Measure> measure,
+            Retention retention,
+            RetentionClock clock,
+            LogEnd end) {
+        this.files = files;
+        this.staged = new StagedLog(files, this);
+        this.measure = measure;
+        this.retention = retention;
+        this.clock = clock;
+        this.end = end;
+        this.stored = new HighWaterMark(end.nextIndex());
+        newest.clear(end.nextIndex());
+    }
+
+    /// Opens the log below `directory`, or creates it there.
+    ///
+    /// @param measure counts the records of a command
+    /// @param clock tells retention the age of records
+    /// @param listener hears of the log's syncs and segments
+    static RaftLog open(
+            Path directory,
+            RaftLogSettings settings,
+            Function<Bytes, Measure> measure,
+            InstantSource clock,
+            StorageListener listener)
+            throws IOException {
+        Retention retention = new Retention(settings, listener);
+        LogFiles files = LogFiles.open(directory, settings, retention);
+        try {
+            LogEnd end = LogEnd.of(files.log());
+            Instant newest = Instant.ofEpochSecond(0, end.timeNanos());
+            return new RaftLog(files, measure, retention, new RetentionClock(clock, newest), end);
+        } catch (RuntimeException e) {
+            files.close();
+            throw e;
+        }
+    }
+
+    /// Appends `entries` to the end, and syncs them. While the disk is full, it waits.
+    ///
+    /// If it fails, those below [#nextIndex] are on the disk; the others may be.
+    void append(List<NewEntry> entries) {
+        changing.lock();
+        try {
+            List<RaftEntry> batch = new ArrayList<>();
+            LogEnd tail = end;
+            long bytes = 0;
+            for (NewEntry added : entries) {
+                if (bytes + added.payload().remaining() > MAX_BATCH_BYTES && !batch.isEmpty()) {
+                    appendBatch(batch);
+                    batch.clear();
+                    bytes = 0;
+                }
+                batch.add(tail.next(added, measure));
+                tail = LogEnd.after(batch.getLast());
+                bytes += added.payload().remaining();
+            }
+            if (!batch.isEmpty()) {
+                appendBatch(batch);
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void appendBatch(List<RaftEntry> batch) {
+        SegmentedLog log = files.log();
+        Batch values = Batch.of(batch.stream().map(RaftEntry::value).toList());
+        retry.run(log, () -> log.append(values, Deadline.never()));
+        batch.forEach(newest::add);
+        moveTo(LogEnd.after(batch.getLast()));
+        retention.deleteOld(log, floor - 1, this::header, clock);
+    }
+
+    /// Begins a new segment if the last one has old records, and deletes the segments that have
+    /// become too old. Returns whether there are more: Raft may still need them.
+    ///
+    /// Appends wait for it only while a segment begins.
+    boolean expire() {
+        SegmentedLog log = files.log();
+        retention.setDue();
+        retention.deleteOld(log, floor - 1, this::header, clock);
+        if (retention.isOverdue(log, this::header, clock)) {
+            log.roll();
+        }
+        return retention.hasOld(log, this::header, clock);
+    }
+
+    /// Notes a failure that JRaft reports without its reason.
+    void noteFailure(Throwable cause) {
+        lastFailure = Optional.of(String.valueOf(cause.getMessage()));
+    }
+
+    /// The reason of the last noted failure.
+    Optional<String> lastFailure() {
+        return lastFailure;
+    }
+
+    /// Retries the log's changes while its disk is full.
+    WriteRetry retry() {
+        return retry;
+    }
+
+    private void moveTo(LogEnd next) {
+        end = next;
+        stored.moveTo(next.nextIndex());
+        listeners.forEach(listener -> listener.accept(next.nextIndex()));
+    }
+
+    /// Allows retention to delete the entries below `index`.
+    void releasePrefix(long index) {
+        changing.lock();
+        try {
+            floor = Math.max(floor, index);
+            retention.setDue();
+            retention.deleteOld(files.log(), floor - 1, this::header, clock);
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /// Truncates the log: deletes the entries from `index` on, and syncs. Fails for entries that
+    /// [#releasePrefix] has released: they are committed.
+    void truncateSuffix(long index) {
+        changing.lock();
+        try {
+            if (index >= end.nextIndex()) {
+                return;
+            }
+            long first = firstIndex();
+            // Unless the log begins at 1, one entry stays: it has the number of earlier records.
+            long lowest = first == 1 ? floor : Math.max(floor, first + 1);
+            if (index < lowest) {
+                throw new IllegalArgumentException(
+                        "cannot truncate from entry %s on: entries below %s are committed"
+                                .formatted(index, lowest));
+            }
+            SegmentedLog log = files.log();
+            retry.run(log, () -> log.truncateSuffix(index));
+            afterChange();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /// Where the log of a received snapshot is built and checked.
+    StagedLog staged() {
+        return staged;
+    }
+
+    /// Reads every entry up to `index`. Fails unless that entry has `term` and `nextOffset`.
+    void requireWhole(long index, long term, long nextOffset) {
+        StagedLog.requireWhole(files.log(), index, term, nextOffset);
+    }
+
+    /// Replaces all entries by those of the staged log.
+    void installStaged() throws IOException {
+        changing.lock();
+        try {
+            files.replace();
+            afterChange();
+            floor = end.nextIndex();
+            retention.setDue();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    // The epoch changes last: a thread that reads the new epoch also reads the new end.
+    private void afterChange() {
+        LogEnd now = LogEnd.of(files.log());
+        newest.clear(now.nextIndex());
+        moveTo(now);
+        epoch.incrementAndGet();
+    }
+
+    /// Waits until the entry at `index` is on the disk, or fails with
+    /// [proglog.LogUnavailableException].
+    void awaitStored(long index, Deadline deadline) throws InterruptedException {
+        stored.awaitReadable(index, deadline);
+    }
+
+    @Override
+    public long firstIndex() {
+        return files.read(log -> log.offsets().first());
+    }
+
+    @Override
+    public long nextIndex() {
+        return end.nextIndex();
+    }
+
+    @Override
+    public long nextOffset() {
+        return end.nextOffset();
+    }
+
+    /// The entry at `index` with its header. Fails like [#read].
+    RaftEntry entry(long index) {
+        requireHeld(index);
+        return newest(index)
+                .orElseGet(() -> RaftEntry.decode(index, read(log -> log.read(index)).value()));
+    }
+
+    /// The header of the entry at `index`. Its checksum is not verified.
+    EntryHeader header(long index) {
+        requireHeld(index);
+        return newest(index).map(RaftEntry::header).orElseGet(() -> readHeader(index));
+    }
+
+    private EntryHeader readHeader(long index) {
+        Bytes start = read(log -> log.readStart(index, EntryHeader.BYTES));
+        try {
+            return EntryHeader.decode(index, start);
+        } catch (LogUnavailableException _) { // the checksum tells another version from damage
+            return entry(index).header();
+        }
+    }
+
+    /// The term of the entry at `index`; 0 if it is not in the log.
+    long term(long index) {
+        try {
+            return header(index).term();
+        } catch (OffsetOutOfRangeException _) {
+            return 0;
+        }
+    }
+
+    /// The configurations in the log, oldest first.
+    List<RaftEntry> configurations() {
+        return configurations.of(epoch.get(), firstIndex(), end.configuration());
+    }
+
+    /// Reads from the current files.
+    <T> T read(Function<SegmentedLog, T> reading) {
+        return files.read(reading);
+    }
+
+    /// The entry at `index`, if it is cached.
+    Optional<RaftEntry> newest(long index) {
+        return newest.find(index);
+    }
+
+    /// Fails with [OffsetOutOfRangeException] if the log has no entry at `index`.
+    void requireHeld(long index) {
+        OffsetRange held = new OffsetRange(firstIndex(), end.nextIndex());
+        if (!held.contains(index)) {
+            throw new OffsetOutOfRangeException(index, held);
+        }
+    }
+
+    @Override
+    public StoredEntry read(long index) {
+        return entry(index).stored();
+    }
+
+    @Override
+    public Entries from(long index) {
+        return new EntryReader(this, index);
+    }
+
+    @Override
+    public long indexOf(long offset) {
+        long first = firstIndex();
+        long index = first(header -> header.nextOffset() > offset);
+        if (index < nextIndex() && header(index).firstOffset() > offset) {
+            // The search does not verify headers. A damaged one leads it to that entry or the next.
+            var _ = entry(Math.max(first, index - 1));
+            var _ = entry(index);
+            throw new OffsetOutOfRangeException(
+                    offset, new OffsetRange(header(index).firstOffset(), nextOffset()));
+        }
+        return index;
+    }
+
+    @Override
+    public long indexAt(long timeNanos) {
+        return first(header -> header.timeNanos() >= timeNanos);
+    }
+
+    private long first(Predicate<EntryHeader> wanted) {
+        while (true) {
+            List<SegmentInfo> segments = segments();
+            try {
+                return search.first(segments, epoch.get(), nextIndex(), wanted);
+            } catch (OffsetOutOfRangeException e) {
+                if (segments().getFirst().equals(segments.getFirst())) {
+                    throw e; // otherwise retention has deleted a segment, and it searches again
+                }
+            }
+        }
+    }
+
+    @Override
+    public long epoch() {
+        return epoch.get();
+    }
+
+    @Override
+    public List<SegmentInfo> segments() {
+        return read(SegmentedLog::segments);
+    }
+
+    @Override
+    public void onStored(LongConsumer listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public void close() {
+        retry.stop();
+        stored.close();
+        files.close();
+    }
+}
