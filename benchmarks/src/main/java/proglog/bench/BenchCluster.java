@@ -174,6 +174,11 @@ final class BenchCluster implements AutoCloseable {
                 Map.of());
     }
 
+    /// The process ids of the nodes.
+    List<Long> pids() {
+        return nodes().stream().map(node -> node.process().control().pid()).toList();
+    }
+
     @Override
     public void close() {
         nodes.forEach(BenchNode::close);

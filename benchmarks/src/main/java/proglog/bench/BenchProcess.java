@@ -20,6 +20,10 @@ final class BenchProcess implements AutoCloseable {
                     "-XX:+UseG1GC",
                     "-XX:G1HeapRegionSize=4m", // so that entries of a MiB are not humongous
                     "-XX:+UseCompactObjectHeaders",
+                    "-XX:FreqInlineSize=60",
+                    "-XX:InlineSmallCode=800",
+                    "-XX:MaxInlineLevel=6",
+                    "-Dio.netty.leakDetection.level=disabled",
                     "-XX:TrimNativeHeapInterval=2000",
                     "--enable-native-access=ALL-UNNAMED",
                     "--add-opens=java.base/java.util=ALL-UNNAMED", // for Kryo, as in the launcher
@@ -126,6 +130,19 @@ final class BenchProcess implements AutoCloseable {
     /// Starts a flight recording, which ends with the process or with [#endRecording].
     void record(Path file) throws IOException, InterruptedException {
         jcmd("JFR.start", "name=bench", "settings=profile", "filename=" + file.toAbsolutePath());
+    }
+
+    /// Starts a flight recording of nothing but the calls of `methods`, each written
+    /// `class::method`.
+    void trace(Path file, List<String> methods) throws IOException, InterruptedException {
+        jcmd(
+                "JFR.start",
+                "name=bench",
+                "settings=none",
+                "+jdk.MethodTrace#enabled=true",
+                "+jdk.MethodTrace#stackTrace=false",
+                "+jdk.MethodTrace#filter=" + String.join(";", methods),
+                "filename=" + file.toAbsolutePath());
     }
 
     void endRecording() throws IOException, InterruptedException {

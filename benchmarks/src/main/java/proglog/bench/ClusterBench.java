@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
             "  proglog bench cluster --quick",
             "  proglog bench cluster --only failover,failover-tuned",
             "  proglog bench cluster --only batches --jfr recordings",
+            "  proglog bench cluster --only timeline --jfr .    (draws timeline.svg)",
             "  PROGLOG_ENGINE=course proglog bench cluster --only batches,latency",
             "  proglog bench cluster --check > /dev/null && echo fast enough",
             "",
@@ -91,6 +92,8 @@ public final class ClusterBench implements Callable<Integer> {
         Map<String, Supplier<Measurement>> all = new LinkedHashMap<>();
         all.put("batches", () -> new ClusterBatches(clusters));
         all.put("latency", () -> new ClusterLatency(clusters));
+        all.put("timeline", () -> new AppendTimeline(clusters, recordings));
+        all.put("idle", () -> new IdleNodes(clusters));
         all.put("callers", () -> new ClusterCallers(clusters));
         all.put("reads", () -> new ClusterReads(clusters));
         all.put("failover", () -> Failover.standard(clusters));

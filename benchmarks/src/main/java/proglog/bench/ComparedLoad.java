@@ -54,18 +54,20 @@ record ComparedLoad(
         return all;
     }
 
-    /// Measures nothing: in each of its rounds, a system appends in batches and from many threads,
-    /// for `turn` in all. JIT compilers need minutes of work.
+    /// Measures nothing: a system appends in batches, reads, and appends from one thread and from
+    /// many, for `turn` in all. JIT compilers need minutes of work, of each kind that is measured.
     static ComparedLoad warmUp(Duration turn) {
         byte[] value = Workload.noise(SMALL);
-        Duration half = turn.dividedBy(2);
+        Duration tenth = turn.dividedBy(10);
         return new ComparedLoad(
                 List.of(),
                 ComparedLoad::nothing,
                 Frequency.SELDOM,
                 (contender, _) -> {
-                    var _ = contender.batchedRate(value, half);
-                    var _ = Callers.rate(CALLERS, half, () -> contender.append(value));
+                    var _ = contender.batchedRate(value, tenth.multipliedBy(3));
+                    var _ = contender.readRate(tenth);
+                    var _ = Callers.rate(CALLERS, tenth, () -> contender.append(value));
+                    var _ = Callers.rate(1, tenth.multipliedBy(5), () -> contender.append(value));
                     return new double[0];
                 });
     }

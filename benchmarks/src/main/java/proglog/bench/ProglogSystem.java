@@ -105,7 +105,7 @@ final class ProglogSystem implements ComparedSystem {
 
     @Override
     public List<Long> processes() {
-        return cluster.nodes().stream().map(node -> node.process().control().pid()).toList();
+        return cluster.pids();
     }
 
     @Override

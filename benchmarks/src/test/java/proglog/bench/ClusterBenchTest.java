@@ -22,6 +22,7 @@ import proglog.cli.StatusLine;
 import proglog.loadbalance.Main;
 
 @Tag("cluster")
+@Tag("minutes")
 class ClusterBenchTest {
 
     private static final int KIB = 1024;
@@ -46,11 +47,13 @@ class ClusterBenchTest {
                     1024 * KIB,
                     Duration.ofMillis(20));
 
-    // All but `start`, which needs jars, and `failover`, which is `failover-tuned` without options.
+    // All but `start`, which needs jars, `timeline`, which has a test of its own, and `failover`,
+    // which is `failover-tuned` without options.
     private static final List<String> MEASURED =
             List.of(
                     "batches",
                     "latency",
+                    "idle",
                     "callers",
                     "reads",
                     "failover-tuned",
@@ -62,7 +65,7 @@ class ClusterBenchTest {
             cluster-batched-rate cluster-batched-engine cluster-unary-engine
             cluster-large-engine cluster-memory-batched
             cluster-latency cluster-latency-large cluster-latency-follower
-            cluster-callers
+            cluster-idle cluster-callers
             cluster-read-linearizable cluster-read-local cluster-follow
             cluster-failover-tuned
             cluster-rolling-errors cluster-rolling-steady cluster-rolling-single
