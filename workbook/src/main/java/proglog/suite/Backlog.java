@@ -55,6 +55,7 @@ final class Backlog {
         return chosen;
     }
 
+    /// Takes the longest class of `module`.
     synchronized Optional<TestClass> next(Module module) {
         return Optional.ofNullable(waiting(module).poll());
     }

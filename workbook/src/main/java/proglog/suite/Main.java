@@ -35,7 +35,10 @@ final class Main {
         }
         Path file = root.resolve("target/test-times.tsv");
         Reporter reporter = new Reporter(out, System.getenv("PROGLOG_TERMINALS") != null, tests);
-        new Suite(options, new Backlog(tests, Times.read(file)), reporter).run();
+        for (Stage stage : Stage.of(tests, options.jobs())) {
+            new Suite(options, new Backlog(stage.tests(), Times.read(file)), reporter)
+                    .run(stage.jobs());
+        }
         Times times = new Times(reporter.results());
         times.write(file);
         if (options.withTimes()) {

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 /// Says how far the tests are, and at once what failed and why. For many threads.
 final class Reporter {
 
+    private static final int FIRST_LINES = 6;
     private static final int LAST_LINES = 60;
 
     private final PrintStream out;
@@ -103,13 +104,14 @@ final class Reporter {
         out.println(isTerminal ? "\r\033[K" + text : text);
     }
 
-    /// The totals, last of all; why tests were skipped before that.
+    /// The totals, last of all; before them, why tests were skipped and which ones failed.
     ///
     /// @return whether all passed
     synchronized boolean sum() {
         TreeSet<String> reasons = new TreeSet<>();
         results.forEach(result -> reasons.addAll(result.skipped()));
         reasons.forEach(reason -> line("skipped: " + reason.replaceFirst("^skipped: ", "")));
+        results.forEach(this::listFailures);
         line("in %s:".formatted(clock(Duration.ofNanos(System.nanoTime() - begin))));
         line(
                 String.format(
@@ -119,6 +121,13 @@ final class Reporter {
                         failed(results),
                         skipped(results)));
         return failed(results) == 0;
+    }
+
+    private void listFailures(ClassResult result) {
+        for (ClassResult.Failure failure : result.failures()) {
+            line("failed: %s.%s".formatted(result.test().simpleName(), failure.test()));
+            failure.reason().strip().lines().limit(FIRST_LINES).forEach(one -> line("  " + one));
+        }
     }
 
     synchronized List<ClassResult> results() {

@@ -23,10 +23,10 @@ final class Suite {
         this.reporter = reporter;
     }
 
-    /// Returns when all are done.
-    void run() throws InterruptedException {
+    /// Runs `jobs` JVMs side by side, and returns when all classes are done.
+    void run(int jobs) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < options.jobs(); i++) {
+        for (int i = 0; i < jobs; i++) {
             int number = i;
             threads.add(
                     Thread.ofPlatform()

@@ -97,6 +97,11 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
         }
     }
 
+    /// Whether it keeps the processes of a cluster busy for minutes.
+    boolean isHeavy() {
+        return tags.contains("cluster") && (tags.contains("minutes") || tags.contains("longest"));
+    }
+
     /// `FrameTest` and `proglog.storage.FrameTest`.
     boolean isCalled(String word) {
         return word.equals(name) || word.equals(simpleName());

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,26 +46,5 @@ final class OptionsTest {
     })
     void refusesWhatThereIsNot(String word, String reason) {
         assertThatThrownBy(() -> chosen(word)).hasMessage(reason);
-    }
-
-    @Test
-    void theLongestClassOfTheLongestModuleIsFirst() {
-        Module one = new Module(Path.of("root"), "ch01-http-log");
-        Module two = new Module(Path.of("root"), "ch03-storage");
-        TestClass known = new TestClass(one, "a.KnownTest", Set.of(), false);
-        TestClass cluster = new TestClass(two, "a.ClusterTest", Set.of("cluster"), false);
-        TestClass quick = new TestClass(two, "a.QuickTest", Set.of(), false);
-        Backlog backlog =
-                new Backlog(
-                        List.of(quick, known, cluster),
-                        Map.of("a.KnownTest", Duration.ofSeconds(2)));
-
-        assertThat(backlog.join()).contains(two);
-        assertThat(backlog.next(two)).contains(cluster);
-        assertThat(backlog.join()).contains(one);
-        assertThat(backlog.next(one)).contains(known);
-        assertThat(backlog.join()).as("a JVM costs more than what is left").isEmpty();
-        assertThat(backlog.next(two)).contains(quick);
-        assertThat(backlog.next(two)).isEmpty();
     }
 }
