@@ -1,6 +1,6 @@
-// caught by: AdmissionTest.welcomesAMemberThatWasRestartedAtItsAddress
+// caught by: HandshakeCheckTest.welcomesAMemberThatWasRestartedAtItsAddress
 // symptom: a node that is restarted right after a crash is refused for half a minute
-// in: Admission
+// in: HandshakeCheck
 Verdict judge(Hello other) {
     if (!other.clusterId().equals(self.clusterId())) {
         return new Verdict.Refused(

@@ -1,6 +1,6 @@
-// caught by: ProposalsTest.proposesABatchInFlightOnce
+// caught by: LeaderAppenderTest.proposesABatchInFlightOnce
 // symptom: impatient producers slow the whole cluster down
-// in: Proposals
+// in: LeaderAppender
 private CompletableFuture<Acknowledged> proposeOnce(ProducerSequence sequence, byte[] command) {
     Optional<OffsetRange> applied = machine.find(sequence);
     if (applied.isPresent()) {

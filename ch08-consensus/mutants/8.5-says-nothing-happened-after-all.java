@@ -1,6 +1,6 @@
 // caught by: ReplicatedAppendTest.neverReportsThatNothingHappenedAfterAnUnknownOutcome
 // symptom: a caller was told that nothing happened, and the record is there
-// in: Appends
+// in: AppendRouter
 Acknowledged append(Batch batch, Deadline asked) {
     Deadline deadline = earlier(asked, config.patience());
     while (true) {

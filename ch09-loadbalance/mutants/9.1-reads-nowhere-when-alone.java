@@ -3,7 +3,7 @@
 // in: RolePicker
 public PickResult pickSubchannel(PickSubchannelArgs call) {
     Optional<Subchannel> picked =
-            switch (Destination.of(call.getMethodDescriptor().getFullMethodName())) {
+            switch (RoutingRule.of(call.getMethodDescriptor().getFullMethodName())) {
                 case LEADER -> leader;
                 case FOLLOWER -> nextFollower();
                 case ANYONE -> leader.or(this::nextFollower);

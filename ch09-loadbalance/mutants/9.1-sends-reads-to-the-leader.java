@@ -1,7 +1,7 @@
-// caught by: DestinationTest.everyMethodHasItsServers
+// caught by: RoutingRuleTest.everyMethodHasItsServers
 // symptom: two of three servers get no calls
-// in: Destination
-static Destination of(String method) {
+// in: RoutingRule
+static RoutingRule of(String method) {
     return switch (method) {
         case "log.v1.Log/Produce",
                 "log.v1.Log/ProduceStream",

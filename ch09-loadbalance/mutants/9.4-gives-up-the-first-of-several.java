@@ -1,6 +1,6 @@
-// caught by: DeliveryTest.findsOutWhichOfSeveralWasRefused
+// caught by: BatchQueueTest.findsOutWhichOfSeveralWasRefused
 // symptom: a batch that is too large was sent, and the one before it is reported as refused
-// in: Delivery
+// in: BatchQueue
 Optional<ProducerBatch> ended(RuntimeException failure) {
     boolean isRefused =
             failure instanceof NotPermittedException

@@ -1,6 +1,6 @@
-// caught by: DeliveryTest.repeatsBatchesInOrderAndWithTheirNumbers
+// caught by: BatchQueueTest.repeatsBatchesInOrderAndWithTheirNumbers
 // symptom: since the leader died, some lines of a file are in the log in another order
-// in: Delivery
+// in: BatchQueue
 private void requeue() {
     hasAnswered = false;
     while (!inFlight.isEmpty()) {

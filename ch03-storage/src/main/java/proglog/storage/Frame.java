@@ -25,7 +25,7 @@ import proglog.ProducerSequence;
 /// - `checksum` is computed by [Checksum].
 /// - `time` is the append time in milliseconds since 1970.
 /// - `synced` is the position up to which the file was synced before this frame was written. It
-///   tells corruption from a torn write (see [LaterFrames]).
+///   tells corruption from a torn write (see [TornWriteCheck]).
 /// - `more` is the number of records of the same batch in later frames. A batch is complete with
 ///   the frame where it is 0.
 ///

@@ -12,7 +12,8 @@ import proglog.Task;
 ///
 /// A sealed segment was synced before the next one began, so any damage in it is corruption. The
 /// last segment may end with a torn write: half a batch, zeros, or only the later ones of several
-/// pages. A torn write was never acknowledged, and is removed. [LaterFrames] tells the two apart.
+/// pages. A torn write was never acknowledged, and is removed. [TornWriteCheck] tells the two
+/// apart.
 final class Recovery {
 
     private static final Logger logger = LoggerFactory.getLogger(Recovery.class);
@@ -99,7 +100,7 @@ final class Recovery {
         try {
             walk();
         } catch (DamagedFrameException e) {
-            LaterFrames.requireNeverSynced(store, e, offset);
+            TornWriteCheck.requireNeverSynced(store, e, offset);
         }
     }
 

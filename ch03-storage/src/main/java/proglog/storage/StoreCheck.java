@@ -103,11 +103,11 @@ final class StoreCheck {
             end = damage.position();
             return true;
         }
-        if (last && LaterFrames.witness(store, damage.position(), offset) < 0) {
+        if (last && TornWriteCheck.witness(store, damage.position(), offset) < 0) {
             torn(damage);
             return false;
         }
-        long next = LaterFrames.next(store, damage.position(), offset);
+        long next = TornWriteCheck.next(store, damage.position(), offset);
         if (next < 0) {
             endKnown = false;
             report(damage, "no intact frame follows in this file");

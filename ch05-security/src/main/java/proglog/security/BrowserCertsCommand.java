@@ -56,7 +56,7 @@ final class BrowserCertsCommand extends CertsSubcommand {
                         .add(
                                 name + ".p12",
                                 "the client %s, for a browser".formatted(name),
-                                WholeFile.SECRET,
+                                AtomicFile.SECRET,
                                 encode(client, password))
                         .write());
         out().println("password: " + password);

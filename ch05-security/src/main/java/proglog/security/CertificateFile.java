@@ -55,7 +55,7 @@ record CertificateFile(Path path, List<X509Certificate> certificates) {
     /// Replaces the certificates in the file.
     void write() throws IOException {
         String text = certificates.stream().map(PemFile::textOf).collect(Collectors.joining());
-        new WholeFile(path, Bytes.utf8(text), WholeFile.PUBLIC).replace();
+        new AtomicFile(path, Bytes.utf8(text), AtomicFile.PUBLIC).replace();
     }
 
     /// What `certificate` is for, in a few words.

@@ -20,7 +20,7 @@ final class CertificateFiles {
         this.directory = directory;
     }
 
-    private record PlannedFile(WholeFile file, String purpose) {
+    private record PlannedFile(AtomicFile file, String purpose) {
 
         int width() {
             return file.path().toString().length();
@@ -38,21 +38,21 @@ final class CertificateFiles {
                 .add(
                         name + "-key.pem",
                         "its private key",
-                        WholeFile.SECRET,
+                        AtomicFile.SECRET,
                         Bytes.utf8(PemFile.textOf(identity.key())));
     }
 
     /// Adds the file `<name>.pem`.
     CertificateFiles add(String name, String purpose, X509Certificate certificate) {
         return add(
-                name + ".pem", purpose, WholeFile.PUBLIC, Bytes.utf8(PemFile.textOf(certificate)));
+                name + ".pem", purpose, AtomicFile.PUBLIC, Bytes.utf8(PemFile.textOf(certificate)));
     }
 
     /// Adds a file with these permissions and contents.
     CertificateFiles add(String name, String purpose, String permissions, Bytes contents) {
         planned.add(
                 new PlannedFile(
-                        new WholeFile(directory.resolve(name), contents, permissions), purpose));
+                        new AtomicFile(directory.resolve(name), contents, permissions), purpose));
         return this;
     }
 
@@ -82,7 +82,7 @@ final class CertificateFiles {
             Files.createDirectories(directory);
         } catch (FileSystemException failure) {
             throw new IOException(
-                    "cannot write %s: %s".formatted(failure.getFile(), WholeFile.reason(failure)),
+                    "cannot write %s: %s".formatted(failure.getFile(), AtomicFile.reason(failure)),
                     failure);
         }
     }

@@ -74,14 +74,15 @@ public final class AtomixMembership implements Membership {
         Hello hello =
                 new Hello(config.clusterId(), self.name(), self.address(), startId.toString());
         ObservableView view = new ObservableView();
-        Transport transport = Transport.start(listener, tls, new Admission(hello, view::current));
+        Transport transport =
+                Transport.start(listener, tls, new HandshakeCheck(hello, view::current));
         SwimMessages messages = new SwimMessages(address, transport);
         Periods periods = config.periods();
         PeerExchange peerExchange = PeerExchange.start(transport, view::current);
         Swim swim = Swim.start(self, startId, periods, messages, view);
         PeerFinder finder =
                 PeerFinder.start(
-                        new Places(config.join(), resolver),
+                        new SeedAddresses(config.join(), resolver),
                         new UnknownPeers(hello, view::current, transport.connections()::met),
                         peerExchange,
                         swim,
@@ -147,10 +148,19 @@ public final class AtomixMembership implements Membership {
 
     /// Stops without leaving, for a node that will start again: the others see it fail, as if its
     /// process were killed, and later join. Closing afterwards does nothing.
-    public void vanish() {
+    public void stopWithoutLeaving() {
         if (closed.compareAndSet(false, true)) {
             stop();
         }
+    }
+
+    /// The former name of [#stopWithoutLeaving].
+    ///
+    /// @deprecated use [#stopWithoutLeaving]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency
+    public void vanish() {
+        stopWithoutLeaving();
     }
 
     private void leave() {

@@ -34,12 +34,15 @@ final class ConnectionPool {
     private final Map<String, Hello> met = new ConcurrentHashMap<>(); // by address
     private final EventLoopGroup loops;
     private final MutualTls tls;
-    private final Admission admission;
+    private final HandshakeCheck admission;
     private final ConnectionLog connectionLog;
     private volatile boolean closed; // close writes it
 
     ConnectionPool(
-            EventLoopGroup loops, MutualTls tls, Admission admission, ConnectionLog connectionLog) {
+            EventLoopGroup loops,
+            MutualTls tls,
+            HandshakeCheck admission,
+            ConnectionLog connectionLog) {
         this.loops = loops;
         this.tls = tls;
         this.admission = admission;
@@ -97,7 +100,8 @@ final class ConnectionPool {
         }
     }
 
-    // For a host that was looked up, Places gives `name/ip`. This node connects to the IP address,
+    // For a host that was looked up, SeedAddresses gives `name/ip`. This node connects to the IP
+    // address,
     // and the certificate there must be for the name.
     private static InetSocketAddress ipAddress(HostPort place) throws UnknownHostException {
         String host = place.host();

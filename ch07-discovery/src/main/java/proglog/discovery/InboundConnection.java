@@ -23,13 +23,14 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final int MAX_IN_PROGRESS = 64;
     private static final int HELLO_SECONDS = 5;
 
-    private final Admission admission;
+    private final HandshakeCheck admission;
     private final RequestHandlers handlers;
     private final ConnectionLog connectionLog;
     private @Nullable Hello caller; // the event loop writes both
     private int inProgress;
 
-    InboundConnection(Admission admission, RequestHandlers handlers, ConnectionLog connectionLog) {
+    InboundConnection(
+            HandshakeCheck admission, RequestHandlers handlers, ConnectionLog connectionLog) {
         this.admission = admission;
         this.handlers = handlers;
         this.connectionLog = connectionLog;

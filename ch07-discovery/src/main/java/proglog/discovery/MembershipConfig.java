@@ -40,7 +40,7 @@ public record MembershipConfig(
                 throw new IllegalArgumentException("the tag %s is reserved".formatted(tag));
             }
         }
-        join.forEach(Places::require);
+        join.forEach(SeedAddresses::require);
     }
 
     private static void requireName(String what, String name) {

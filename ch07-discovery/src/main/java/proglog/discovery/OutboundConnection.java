@@ -28,7 +28,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final int MAX_UNANSWERED = 256;
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Admission admission;
+    private final HandshakeCheck admission;
     private final CompletableFuture<Channel> ready = new CompletableFuture<>();
     private final Map<Long, CompletableFuture<Bytes>> unanswered = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
@@ -37,7 +37,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private volatile @Nullable Hello other; // the event loop writes it, and heardNanos
     private volatile long heardNanos = System.nanoTime();
 
-    OutboundConnection(Admission admission) {
+    OutboundConnection(HandshakeCheck admission) {
         this.admission = admission;
     }
 

@@ -17,7 +17,7 @@ final class PeerFinder implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(PeerFinder.class);
 
-    private final Places places;
+    private final SeedAddresses places;
     private final UnknownPeers unknownPeers;
     private final PeerExchange peerExchange;
     private final Swim swim;
@@ -29,7 +29,7 @@ final class PeerFinder implements AutoCloseable {
     private volatile boolean hasResolvedAll; // every name among the seeds has an address
 
     private PeerFinder(
-            Places places,
+            SeedAddresses places,
             UnknownPeers unknownPeers,
             PeerExchange peerExchange,
             Swim swim,
@@ -46,7 +46,7 @@ final class PeerFinder implements AutoCloseable {
     }
 
     static PeerFinder start(
-            Places places,
+            SeedAddresses places,
             UnknownPeers unknownPeers,
             PeerExchange peerExchange,
             Swim swim,

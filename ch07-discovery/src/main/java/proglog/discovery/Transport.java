@@ -22,8 +22,8 @@ import proglog.security.MutualTls;
 
 /// Sends frames between the nodes of a cluster, over mutual TLS. For many threads.
 ///
-/// TLS refuses callers without a node's certificate. [Admission] refuses nodes of another cluster,
-/// and those whose name is taken. No request of a refused caller is read.
+/// TLS refuses callers without a node's certificate. [HandshakeCheck] refuses nodes of another
+/// cluster, and those whose name is taken. No request of a refused caller is read.
 final class Transport implements AutoCloseable {
 
     private static final int BACKLOG = 128;
@@ -62,7 +62,7 @@ final class Transport implements AutoCloseable {
     }
 
     /// Starts to accept connections at `listener`.
-    static Transport start(ServerSocketChannel listener, MutualTls tls, Admission admission) {
+    static Transport start(ServerSocketChannel listener, MutualTls tls, HandshakeCheck admission) {
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("gossip-io"), NioIoHandler.newFactory());

@@ -151,7 +151,7 @@ final class AtomixMembershipTest {
         AtomixMembership b = members.start("b");
         Heard heard = Heard.from(a);
         heard.await(1);
-        b.vanish();
+        b.stopWithoutLeaving();
         heard.await("failed b");
 
         AtomixMembership again =

@@ -91,7 +91,7 @@ final class Members implements AutoCloseable {
 
     @Override
     public void close() {
-        members.reversed().forEach(AtomixMembership::vanish);
+        members.reversed().forEach(AtomixMembership::stopWithoutLeaving);
         tls.close();
     }
 }

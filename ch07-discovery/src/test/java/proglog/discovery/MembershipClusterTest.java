@@ -71,7 +71,7 @@ final class MembershipClusterTest {
         Heard byA = Heard.from(a);
         byA.await("joined c");
 
-        c.vanish();
+        c.stopWithoutLeaving();
         byA.await("failed c");
         Members.awaitNames(List.of(a, b), "a", "b");
 

@@ -50,7 +50,7 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
     @Override
     public OffsetRange apply(long index, Bytes command) {
         OffsetRange offsets =
-                PositionCommand.isOne(command)
+                PositionCommand.isPositionCommand(command)
                         ? save(PositionCommand.decode(command))
                         : count(index, BatchCommand.decode(command));
         // Outside the lock: the threads that this wakes may call back.
@@ -103,7 +103,7 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
 
     @Override
     public Measure measure(Bytes command) {
-        if (PositionCommand.isOne(command)) {
+        if (PositionCommand.isPositionCommand(command)) {
             return Measure.NOTHING;
         }
         BatchCommand batch = BatchCommand.decode(command);

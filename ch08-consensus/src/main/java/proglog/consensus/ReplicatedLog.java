@@ -56,8 +56,8 @@ public final class ReplicatedLog implements CommitLog {
     private final ReadConsistency readConsistency;
     private final Forwarding forwarding;
     private final ReplicaReads reads;
-    private final Appends appends;
-    private final Optional<Proposals> pipelined; // if the engine keeps their order
+    private final AppendRouter appends;
+    private final Optional<LeaderAppender> pipelined; // if the engine keeps their order
     private final Positions positions;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -67,7 +67,7 @@ public final class ReplicatedLog implements CommitLog {
             AppliedRecords records,
             LogStateMachine machine,
             Forwarding forwarding,
-            Proposals proposals,
+            LeaderAppender proposals,
             boolean keepsOrder) {
         this.config = config;
         this.consensus = consensus;
@@ -79,7 +79,7 @@ public final class ReplicatedLog implements CommitLog {
         this.reads =
                 new ReplicaReads(
                         records, this::otherLogs, new LogFailures(config.telemetry().meter()));
-        this.appends = new Appends(consensus, proposals, forwarding, watch, config);
+        this.appends = new AppendRouter(consensus, proposals, forwarding, watch, config);
         this.pipelined = keepsOrder ? Optional.of(proposals) : Optional.empty();
         this.positions = new Positions(consensus, machine, readConsistency, config);
         this.watching = consensus.listen(this::changed);
@@ -122,7 +122,7 @@ public final class ReplicatedLog implements CommitLog {
         LogStateMachine machine = new LogStateMachine(records);
         Consensus<OffsetRange> consensus = engine.start(machine);
         records.attach(consensus);
-        Proposals proposals = new Proposals(consensus, machine, records, config);
+        LeaderAppender proposals = new LeaderAppender(consensus, machine, records, config);
         unforwarded.attach(
                 proposals, engine.keepsOrder() ? Optional.of(consensus) : Optional.empty());
         return new ReplicatedLog(

@@ -148,7 +148,9 @@ public final class ReplicatedNode implements AutoCloseable {
             throws IOException {
         return parts.add(
                 AtomixMembership.join(config.membership(), peers),
-                config.leavesOnStop() ? AtomixMembership::close : AtomixMembership::vanish);
+                config.leavesOnStop()
+                        ? AtomixMembership::close
+                        : AtomixMembership::stopWithoutLeaving);
     }
 
     /// The log that all nodes keep.

@@ -1,8 +1,8 @@
 /// One log on several nodes. Read in this order: [Consensus] and [StateMachine] (`engines/api`),
 /// which separate Raft from the log; [ReplicatedLog]; `BatchCommand`, the bytes of a command;
-/// `LogStateMachine`, which counts offsets; `Proposals`, which proposes each batch once; `Appends`,
-/// which routes to the leader; `ReadableOffsets`, what may be read; `VoterChange`, the voters.
-/// Programs use none of the last six. [NodeCommand] starts a node.
+/// `LogStateMachine`, which counts offsets; `LeaderAppender`, which proposes each batch once;
+/// `AppendRouter`, which routes to the leader; `ReadableOffsets`, what may be read; `VoterChange`,
+/// the voters. Programs use none of the last six. [NodeCommand] starts a node.
 @NullMarked
 package proglog.consensus;
 

@@ -16,7 +16,7 @@ public final class ReportedConsensus implements Consensus<Integer> {
     private final ScriptedConsensus<Integer> scripted =
             ScriptedConsensus.of(ScriptedConsensus.SELF);
     private final UnaryOperator<CompletableFuture<Void>> transfer;
-    private final List<String> heirs = new CopyOnWriteArrayList<>();
+    private final List<String> successors = new CopyOnWriteArrayList<>();
     private volatile ConsensusStats stats =
             stats(ConsensusStats.Role.FOLLOWER, Map.of()); // by tests
 
@@ -51,13 +51,13 @@ public final class ReportedConsensus implements Consensus<Integer> {
     }
 
     /// The nodes that were asked to take over, in order.
-    public List<String> heirs() {
-        return List.copyOf(heirs);
+    public List<String> successors() {
+        return List.copyOf(successors);
     }
 
     @Override
     public CompletableFuture<Void> transferLeadership(String name) {
-        heirs.add(name);
+        successors.add(name);
         return transfer.apply(new CompletableFuture<>());
     }
 

@@ -32,7 +32,7 @@ final class RolePicker extends SubchannelPicker {
     @Task("9.1")
     public PickResult pickSubchannel(PickSubchannelArgs call) {
         Optional<Subchannel> picked =
-                switch (Destination.of(call.getMethodDescriptor().getFullMethodName())) {
+                switch (RoutingRule.of(call.getMethodDescriptor().getFullMethodName())) {
                     case LEADER -> leader;
                     case FOLLOWER -> nextFollower().or(() -> leader);
                     case ANYONE -> leader.or(this::nextFollower);

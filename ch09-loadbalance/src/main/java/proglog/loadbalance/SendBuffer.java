@@ -23,7 +23,7 @@ final class SendBuffer {
     private final Condition work = lock.newCondition(); // the sender thread waits for it
     private final Condition progress = lock.newCondition(); // callers wait for it
     private final CallbackThreads callbackThreads = new CallbackThreads();
-    private final Delivery delivery; // guarded by lock, as all below
+    private final BatchQueue queue; // guarded by lock, as all below
     private final SenderLogic logic;
     private final TreeSet<Long> unfinished = new TreeSet<>(); // batches whose futures are not done
     private long bufferedBytes;
@@ -41,11 +41,11 @@ final class SendBuffer {
         this.seen = seen;
         this.listener = listener;
         this.maxBytes = config.bufferBytes();
-        this.delivery = new Delivery(config, producerIds);
+        this.queue = new BatchQueue(config, producerIds);
         this.logic =
                 new SenderLogic(
                         config,
-                        delivery,
+                        queue,
                         () -> new ProduceConnection(channel, this),
                         System.nanoTime());
     }
@@ -67,12 +67,12 @@ final class SendBuffer {
             if (isClosed) {
                 return false;
             }
-            long before = delivery.lastNumber();
-            delivery.add(send, System.nanoTime());
+            long before = queue.lastNumber();
+            queue.add(send, System.nanoTime());
             bufferedBytes += bytes;
-            boolean isNewBatch = delivery.lastNumber() != before;
+            boolean isNewBatch = queue.lastNumber() != before;
             if (isNewBatch) {
-                unfinished.add(delivery.lastNumber());
+                unfinished.add(queue.lastNumber());
             }
             if (isNewBatch || logic.canSend()) {
                 work.signal();
@@ -87,7 +87,7 @@ final class SendBuffer {
     void flush() {
         lock.lock();
         try {
-            long last = delivery.lastNumber();
+            long last = queue.lastNumber();
             awaitWhile(() -> !unfinished.isEmpty() && unfinished.first() <= last, Deadline.never());
         } finally {
             lock.unlock();
@@ -177,7 +177,7 @@ final class SendBuffer {
         close();
         change(logic::disconnect)
                 .ifPresent(open -> open.stream().abandon("the producer is closed"));
-        fail(change(delivery::giveUp), failure);
+        fail(change(queue::giveUp), failure);
     }
 
     /// Fails the sends of `batches`, which are not in the buffer any more.

@@ -18,7 +18,7 @@ final class SenderLogic {
     private static final long MAX_CONNECTION_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final ProducerConfig config;
-    private final Delivery delivery;
+    private final BatchQueue queue;
     private final Supplier<ProduceConnection> connections;
     private Optional<ProduceConnection> connection = Optional.empty();
     private String lastTrouble = "no server took it";
@@ -51,11 +51,11 @@ final class SenderLogic {
     /// @param connections makes connections that are not open yet
     SenderLogic(
             ProducerConfig config,
-            Delivery delivery,
+            BatchQueue queue,
             Supplier<ProduceConnection> connections,
             long now) {
         this.config = config;
-        this.delivery = delivery;
+        this.queue = queue;
         this.connections = connections;
         this.pausesUntil = now;
     }
@@ -65,11 +65,11 @@ final class SenderLogic {
         if (hasTimedOut(now)) {
             return connection.map(current -> abandon(current, now));
         }
-        List<ProducerBatch> expired = delivery.expire(now);
+        List<ProducerBatch> expired = queue.expire(now);
         if (!expired.isEmpty()) {
             return Optional.of(new Step.Fail(expired, notTaken()));
         }
-        if (delivery.isEmpty()) {
+        if (queue.isEmpty()) {
             return isClosing ? Optional.of(lastStep()) : Optional.empty();
         }
         return connection.isPresent() ? use(connection.get(), now) : connect(now);
@@ -77,16 +77,15 @@ final class SenderLogic {
 
     // Answers have no number: a batch in flight can only be given up together with its connection.
     private boolean hasTimedOut(long now) {
-        return delivery.hasInFlight()
-                && (now - heardAt >= delivery.answerTimeoutNanos()
-                        || delivery.remainingNanos(now) <= 0);
+        return queue.hasInFlight()
+                && (now - heardAt >= queue.answerTimeoutNanos() || queue.remainingNanos(now) <= 0);
     }
 
     private Step abandon(ProduceConnection current, long now) {
         lastTrouble = "no answer for " + seconds(Duration.ofNanos(now - heardAt));
         connection = Optional.empty();
-        delivery.timedOut();
-        pausesUntil = now + delivery.pauseNanos();
+        queue.timedOut();
+        pausesUntil = now + queue.pauseNanos();
         return new Step.Abandon(current, lastTrouble);
     }
 
@@ -112,20 +111,20 @@ final class SenderLogic {
 
     private Optional<Step> use(ProduceConnection current, long now) {
         if (now - connectedAt >= MAX_CONNECTION_NANOS) {
-            return delivery.hasInFlight() ? Optional.empty() : Optional.of(finish(current));
+            return queue.hasInFlight() ? Optional.empty() : Optional.of(finish(current));
         }
         if (!canSend()) {
             return Optional.empty();
         }
-        if (!delivery.hasInFlight()) {
+        if (!queue.hasInFlight()) {
             heardAt = now;
         }
-        return Optional.of(new Step.Send(current, delivery.next()));
+        return Optional.of(new Step.Send(current, queue.next()));
     }
 
     /// Whether there is a batch to send, and a connection that takes it.
     boolean canSend() {
-        return delivery.hasNext() && connection.filter(ProduceConnection::isReady).isPresent();
+        return queue.hasNext() && connection.filter(ProduceConnection::isReady).isPresent();
     }
 
     private Optional<Step> connect(long now) {
@@ -140,12 +139,12 @@ final class SenderLogic {
 
     /// How long the sender thread may wait for an event before it asks for the next step again.
     long maxWaitNanos(long now) {
-        if (delivery.isEmpty()) {
+        if (queue.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long nanos = delivery.remainingNanos(now);
-        if (delivery.hasInFlight()) {
-            nanos = Math.min(nanos, heardAt + delivery.answerTimeoutNanos() - now);
+        long nanos = queue.remainingNanos(now);
+        if (queue.hasInFlight()) {
+            nanos = Math.min(nanos, heardAt + queue.answerTimeoutNanos() - now);
         }
         return connection.isPresent() ? nanos : Math.min(nanos, pausesUntil - now);
     }
@@ -153,11 +152,11 @@ final class SenderLogic {
     /// The server has answered on `from`. Returns the batch that is stored now; none if `from` was
     /// abandoned before.
     Optional<ProducerBatch> answered(ProduceConnection from, long now) {
-        if (!isCurrent(from) || !delivery.hasInFlight()) {
+        if (!isCurrent(from) || !queue.hasInFlight()) {
             return Optional.empty();
         }
         heardAt = now;
-        return Optional.of(delivery.answered());
+        return Optional.of(queue.answered());
     }
 
     /// `from` has ended with `failure`. Returns the batches that have failed for good.
@@ -166,12 +165,12 @@ final class SenderLogic {
             return List.of();
         }
         connection = Optional.empty();
-        boolean wasIdle = delivery.isEmpty();
+        boolean wasIdle = queue.isEmpty();
         List<ProducerBatch> failed =
                 failure instanceof ProducerForgottenException
-                        ? delivery.forgotten()
-                        : delivery.ended(failure).stream().toList();
-        pausesUntil = wasIdle ? now : now + delivery.pauseNanos();
+                        ? queue.forgotten()
+                        : queue.ended(failure).stream().toList();
+        pausesUntil = wasIdle ? now : now + queue.pauseNanos();
         lastTrouble = String.valueOf(failure.getMessage());
         return failed;
     }

@@ -33,8 +33,9 @@ final class ForgottenProducerTest {
     private final ServedLog served = new ServedLog(log, () -> false);
 
     private final AtomicLong producers = new AtomicLong(7);
-    private final Delivery delivery =
-            new Delivery(ProducerConfig.defaults().withBatches(250, 4), producers::getAndIncrement);
+    private final BatchQueue queue =
+            new BatchQueue(
+                    ProducerConfig.defaults().withBatches(250, 4), producers::getAndIncrement);
 
     @AfterEach
     void stop() {
@@ -82,16 +83,16 @@ final class ForgottenProducerTest {
     @Test
     void renumbersBatchesThatCannotBeStored() {
         PendingSend<Long> doubtful = add();
-        delivery.next().toBatch();
-        delivery.answered();
+        queue.next().toBatch();
+        queue.answered();
         PendingSend<Long> lost = add();
-        delivery.next().toBatch();
-        delivery.ended(new OutcomeUnknownException("who knows"));
+        queue.next().toBatch();
+        queue.ended(new OutcomeUnknownException("who knows"));
         add();
         add();
         List<Batch> first = sendAll();
 
-        List<ProducerBatch> failed = delivery.forgotten();
+        List<ProducerBatch> failed = queue.forgotten();
         failed.forEach(batch -> batch.fail(new ProducerForgottenException("who is that")));
 
         assertThat(first)
@@ -107,9 +108,9 @@ final class ForgottenProducerTest {
         add();
         sendAll();
 
-        delivery.forgotten();
+        queue.forgotten();
 
-        assertThat(Duration.ofNanos(delivery.pauseNanos())).isPositive();
+        assertThat(Duration.ofNanos(queue.pauseNanos())).isPositive();
     }
 
     private Producer start() {
@@ -145,14 +146,14 @@ final class ForgottenProducerTest {
 
     private PendingSend<Long> add() {
         PendingSend<Long> send = PendingSend.of(Bytes.wrap(new byte[200]));
-        delivery.add(send, 0);
+        queue.add(send, 0);
         return send;
     }
 
     private List<Batch> sendAll() {
         List<Batch> sent = new ArrayList<>();
-        while (delivery.hasNext()) {
-            sent.add(delivery.next().toBatch());
+        while (queue.hasNext()) {
+            sent.add(queue.next().toBatch());
         }
         return sent;
     }

@@ -47,9 +47,9 @@ final class LeaderDeathTest {
                 assertOnlyCalled(second, cluster, log);
 
                 cluster.start(first.node().name());
-                String heir = first.node().name();
-                Background.until(() -> handOver(cluster, heir));
-                assertOnlyCalled(cluster.node(heir), cluster, log);
+                String successor = first.node().name();
+                Background.until(() -> handOver(cluster, successor));
+                assertOnlyCalled(cluster.node(successor), cluster, log);
             } finally {
                 channel.shutdownNow();
             }
@@ -97,12 +97,12 @@ final class LeaderDeathTest {
         return values;
     }
 
-    private static boolean handOver(ServedCluster cluster, String heir) {
+    private static boolean handOver(ServedCluster cluster, String successor) {
         ServedNode leader = cluster.leader();
-        return leader.node().name().equals(heir)
+        return leader.node().name().equals(successor)
                 || leader.log()
                         .consensus()
-                        .transferLeadership(heir)
+                        .transferLeadership(successor)
                         .handle((_, failure) -> failure == null)
                         .join();
     }

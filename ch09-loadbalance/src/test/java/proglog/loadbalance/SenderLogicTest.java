@@ -26,12 +26,12 @@ final class SenderLogicTest {
             ProducerConfig.defaults()
                     .withBatches(250, 4)
                     .withTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(3));
-    private final Delivery delivery = new Delivery(config, () -> 7);
+    private final BatchQueue queue = new BatchQueue(config, () -> 7);
     private final FakeChannel channel = new FakeChannel();
     private final SendBuffer buffer =
             new SendBuffer(config, () -> 7, channel, new SeenOffsets(), new CountingListener());
     private final SenderLogic logic =
-            new SenderLogic(config, delivery, () -> new ProduceConnection(channel, buffer), 0);
+            new SenderLogic(config, queue, () -> new ProduceConnection(channel, buffer), 0);
 
     @Test
     void doesNothingWhileThereIsNothingToSend() {
@@ -169,7 +169,7 @@ final class SenderLogicTest {
 
     private CompletableFuture<Long> add(long now) {
         PendingSend<Long> send = PendingSend.of(Bytes.wrap(new byte[200]));
-        delivery.add(send, now);
+        queue.add(send, now);
         return send.result();
     }
 

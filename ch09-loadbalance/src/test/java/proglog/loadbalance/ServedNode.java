@@ -55,7 +55,7 @@ record ServedNode(
                         network,
                         ReplicatedLogConfig.of(self, config.directory()));
         network.start(address(self.raftAddress()));
-        Appends appends = new Appends(new AtomicInteger());
+        AppendRouter appends = new AppendRouter(new AtomicInteger());
         LogServer server =
                 security.guard(LogServer.builder(), ClusterService.actions())
                         .limits(impatient())
@@ -104,13 +104,13 @@ record ServedNode(
     }
 
     /// Counts calls that append.
-    private record Appends(AtomicInteger count) implements ServerInterceptor {
+    private record AppendRouter(AtomicInteger count) implements ServerInterceptor {
 
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-            if (Destination.of(call.getMethodDescriptor().getFullMethodName())
-                    == Destination.LEADER) {
+            if (RoutingRule.of(call.getMethodDescriptor().getFullMethodName())
+                    == RoutingRule.LEADER) {
                 count.incrementAndGet();
             }
             return next.startCall(call, headers);

@@ -32,6 +32,9 @@ record Overlay(Chapter chapter, Map<String, String> texts, Set<TaskId> blank) {
             Source own = desk.file(name).orElseThrow();
             requireItsPlace(chapter, own);
             Source reference = references.get(name);
+            if (reference == null) {
+                requireNotRenamed(chapter, own);
+            }
             texts.put(
                     name,
                     reference == null
@@ -65,6 +68,18 @@ record Overlay(Chapter chapter, Map<String, String> texts, Set<TaskId> blank) {
                                     chapter.called(own.name()),
                                     own.packageName(),
                                     chapter.called(belongs)));
+        }
+    }
+
+    // Under its former name a class would compile, and no test would run it.
+    private static void requireNotRenamed(Chapter chapter, Source own) {
+        for (Method task : own.tasks()) {
+            Optional<RenamedType> renamed = RenamedType.from(chapter.number(), task.type());
+            if (renamed.isPresent()) {
+                throw new StuckException(
+                        "%s is called %s now; %s"
+                                .formatted(task.type(), renamed.get().now(), update(chapter)));
+            }
         }
     }
 
@@ -135,7 +150,7 @@ record Overlay(Chapter chapter, Map<String, String> texts, Set<TaskId> blank) {
                 .formatted(chapter.number());
     }
 
-    /// Who plays what, in words.
+    /// Which parts are the reader's and which the reference's, in words.
     String shares() {
         String own = texts.size() == 1 ? "1 file" : texts.size() + " files";
         String rest =

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /// `./learn update 3`: the reader's methods in the starters of today, after the course has changed.
@@ -38,7 +39,9 @@ record UpdateCommand(Workbook workbook, PrintStream out) {
                         .flatMap(file -> file.methods().stream())
                         .map(Method::type)
                         .collect(Collectors.toSet());
-        starters.forEach(file -> texts.put(file.name(), withMethods(file, types, own, kept)));
+        BiPredicate<Method, Method> isSameTask =
+                (written, asked) -> isSameTask(chapter, written, asked, types);
+        starters.forEach(file -> texts.put(file.name(), withMethods(file, isSameTask, own, kept)));
         desk.replaceAll(texts)
                 .ifPresent(folder ->
                         out.printf(
@@ -54,13 +57,16 @@ record UpdateCommand(Workbook workbook, PrintStream out) {
     }
 
     private static String withMethods(
-            Source starter, Set<String> types, List<Source> own, Set<TaskId> kept) {
+            Source starter,
+            BiPredicate<Method, Method> isSameTask,
+            List<Source> own,
+            Set<TaskId> kept) {
         Map<Method, String> bodies = new HashMap<>();
         for (Source file : own) {
             Map<Method, String> brought = new HashMap<>();
             for (Method asked : starter.tasks()) {
                 file.tasks().stream()
-                        .filter(method -> isIt(method, asked, types))
+                        .filter(method -> isSameTask.test(method, asked))
                         .filter(method -> !Blank.isIn(file.body(method)))
                         .findFirst()
                         .ifPresent(method -> {
@@ -77,9 +83,14 @@ record UpdateCommand(Workbook workbook, PrintStream out) {
     }
 
     // The task may have another number now, and the class another name.
-    private static boolean isIt(Method own, Method asked, Set<String> types) {
+    private static boolean isSameTask(
+            Chapter chapter, Method own, Method asked, Set<String> types) {
+        boolean isItsClass =
+                RenamedType.from(chapter.number(), own.type())
+                        .map(renamed -> renamed.now().equals(asked.type()))
+                        .orElse(true);
         return own.isSame(asked)
-                || (!types.contains(own.type()) && own.name().equals(asked.name()));
+                || (isItsClass && !types.contains(own.type()) && own.name().equals(asked.name()));
     }
 
     /// Adds to `brought` what it calls in `file`: methods that have become tasks since, and those

@@ -61,6 +61,20 @@ final class OlderFilesTest {
     }
 
     @Test
+    void nameAClassWithTasksThatWasRenamed() throws IOException {
+        toy.write(
+                "ch03-toy/mine/proglog/toy/LaterFrames.java",
+                toy.read(MINE).replace("class Calc", "class LaterFrames"));
+
+        assertThat(toy.learn("check", "3.1"))
+                .isEqualTo(
+                        """
+                        2
+                        learn: LaterFrames is called TornWriteCheck now; ./learn update 3 puts your methods into the starters of today
+                        """);
+    }
+
+    @Test
     void giveTheirMethodsToTheStartersOfToday() throws IOException {
         toy.solve("3.2", "return plus(a, a);");
         String older =

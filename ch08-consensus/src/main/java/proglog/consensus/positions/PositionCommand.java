@@ -41,7 +41,7 @@ public record PositionCommand(String name, long offset) {
     }
 
     /// Whether `command` saves a position.
-    public static boolean isOne(Bytes command) {
+    public static boolean isPositionCommand(Bytes command) {
         return !command.isEmpty() && command.byteAt(0) == KIND;
     }
 
@@ -55,7 +55,7 @@ public record PositionCommand(String name, long offset) {
                         .array());
     }
 
-    /// Decodes a command for which [#isOne] is true.
+    /// Decodes a command for which [#isPositionCommand] is true.
     public static PositionCommand decode(Bytes command) {
         if (command.length() <= NAME) {
             throw new CorruptLogException(

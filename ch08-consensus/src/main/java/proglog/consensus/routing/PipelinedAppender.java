@@ -13,8 +13,8 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
 import proglog.consensus.Consensus;
+import proglog.consensus.LeaderAppender;
 import proglog.consensus.Leadership;
-import proglog.consensus.Proposals;
 import proglog.consensus.ReplicatedLogConfig;
 
 /// Proposes the batches of one producer without waiting for the answers, while this node leads. For
@@ -22,13 +22,13 @@ import proglog.consensus.ReplicatedLogConfig;
 ///
 /// All batches in flight were proposed in one term, in order. So if one is not committed, none
 /// after it is. Later batches are not proposed then: they are appended in another way when they are
-/// awaited, on a `ReplicatedLog` by `Appends`, which routes them to the leader, with retries.
+/// awaited, on a `ReplicatedLog` by `AppendRouter`, which routes them to the leader, with retries.
 /// Proposing starts again when no batch is in flight. If the retries of a batch fail, too, all
 /// later batches fail.
 public final class PipelinedAppender implements Appender {
 
     private final Consensus<?> consensus;
-    private final Proposals proposals;
+    private final LeaderAppender proposals;
     private final BiFunction<Batch, Deadline, Acknowledged> append;
     private final ReplicatedLogConfig config;
 
@@ -40,7 +40,7 @@ public final class PipelinedAppender implements Appender {
     /// @param append appends a batch that was not proposed, or in vain
     public PipelinedAppender(
             Consensus<?> consensus,
-            Proposals proposals,
+            LeaderAppender proposals,
             BiFunction<Batch, Deadline, Acknowledged> append,
             ReplicatedLogConfig config) {
         this.consensus = consensus;

@@ -12,7 +12,7 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.consensus.Consensus;
-import proglog.consensus.Proposals;
+import proglog.consensus.LeaderAppender;
 import proglog.consensus.ReplicatedLogConfig;
 import proglog.consensus.records.AppliedRecords;
 
@@ -20,7 +20,7 @@ import proglog.consensus.records.AppliedRecords;
 /// is forwarded twice. For many threads.
 public final class UnforwardedLog implements CommitLog {
 
-    private volatile Optional<Proposals> proposals = Optional.empty(); // set once, by attach
+    private volatile Optional<LeaderAppender> proposals = Optional.empty(); // set once, by attach
     private volatile Optional<Consensus<?>> pipelined = Optional.empty(); // the same
     private final AppliedRecords records;
     private final ReplicatedLogConfig config;
@@ -33,7 +33,7 @@ public final class UnforwardedLog implements CommitLog {
     /// Accepts appends from now on.
     ///
     /// @param ordered the consensus, if it keeps the order of proposals
-    public void attach(Proposals proposals, Optional<Consensus<?>> ordered) {
+    public void attach(LeaderAppender proposals, Optional<Consensus<?>> ordered) {
         pipelined = ordered;
         this.proposals = Optional.of(proposals);
     }
@@ -51,7 +51,7 @@ public final class UnforwardedLog implements CommitLog {
         return deadline.await(leader().submit(batch));
     }
 
-    private Proposals leader() {
+    private LeaderAppender leader() {
         return proposals.orElseThrow(() -> new LogUnavailableException("the log is starting"));
     }
 

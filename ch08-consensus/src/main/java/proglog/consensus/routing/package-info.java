@@ -1,5 +1,5 @@
-/// The ways of an append to the leader, and of its acknowledgement back. `Appends` chooses the way.
-/// Start with [Forwarding].
+/// The ways of an append to the leader, and of its acknowledgement back. `AppendRouter` chooses the
+/// way. Start with [Forwarding].
 ///
 /// Internal: its types are public for `proglog.consensus`, not for programs.
 @NullMarked

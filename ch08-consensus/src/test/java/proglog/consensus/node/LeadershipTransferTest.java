@@ -30,7 +30,7 @@ final class LeadershipTransferTest {
 
             LeadershipTransfer.of(consensus, "a");
 
-            assertThat(consensus.heirs()).containsExactly("c");
+            assertThat(consensus.successors()).containsExactly("c");
             assertThat(logged.lines()).containsExactly("INFO transferred leadership to c");
         }
     }
@@ -43,7 +43,7 @@ final class LeadershipTransferTest {
 
             LeadershipTransfer.of(consensus, "a");
 
-            assertThat(consensus.heirs()).isEmpty();
+            assertThat(consensus.successors()).isEmpty();
         }
     }
 
@@ -54,7 +54,7 @@ final class LeadershipTransferTest {
 
             LeadershipTransfer.of(consensus, "a");
 
-            assertThat(consensus.heirs()).isEmpty();
+            assertThat(consensus.successors()).isEmpty();
         }
     }
 
@@ -66,7 +66,7 @@ final class LeadershipTransferTest {
 
             LeadershipTransfer.of(consensus, "a");
 
-            assertThat(consensus.heirs()).containsExactly("c", "b", "c");
+            assertThat(consensus.successors()).containsExactly("c", "b", "c");
         }
     }
 
@@ -78,7 +78,7 @@ final class LeadershipTransferTest {
 
             LeadershipTransfer.of(consensus, "a");
 
-            assertThat(consensus.heirs()).containsExactly("c");
+            assertThat(consensus.successors()).containsExactly("c");
             assertThat(logged.lines())
                     .containsExactly("WARN could not transfer leadership to c: no answer");
         }
@@ -96,7 +96,7 @@ final class LeadershipTransferTest {
             LeadershipTransfer.of(consensus, "a");
 
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(consensus.heirs()).hasSize(1);
+            assertThat(consensus.successors()).hasSize(1);
         }
     }
 }

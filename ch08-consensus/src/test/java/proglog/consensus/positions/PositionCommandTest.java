@@ -20,7 +20,7 @@ final class PositionCommandTest {
 
         assertThat(HexFormat.of().formatHex(command.toByteArray()))
                 .isEqualTo("02" + "0000000000000102" + "616263");
-        assertThat(PositionCommand.isOne(command)).isTrue();
+        assertThat(PositionCommand.isPositionCommand(command)).isTrue();
         assertThat(PositionCommand.decode(command)).isEqualTo(new PositionCommand("abc", 258));
     }
 
@@ -28,8 +28,8 @@ final class PositionCommandTest {
     void isNoBatch() {
         Bytes batch = Commands.command(Commands.batch("a"), 0);
 
-        assertThat(PositionCommand.isOne(batch)).isFalse();
-        assertThat(PositionCommand.isOne(Bytes.EMPTY)).isFalse();
+        assertThat(PositionCommand.isPositionCommand(batch)).isFalse();
+        assertThat(PositionCommand.isPositionCommand(Bytes.EMPTY)).isFalse();
     }
 
     @Test

@@ -113,11 +113,14 @@ final class AtomixVotersTest {
     void handsLeadershipOver() throws Exception {
         try (TestCluster cluster = TestCluster.of(folder, "a", "b", "c")) {
             cluster.say("one");
-            TestNode heir = cluster.follower();
+            TestNode successor = cluster.follower();
 
-            cluster.leader().consensus().transferLeadership(heir.node().name()).get(30, SECONDS);
+            cluster.leader()
+                    .consensus()
+                    .transferLeadership(successor.node().name())
+                    .get(30, SECONDS);
 
-            Background.until(heir::leads);
+            Background.until(successor::leads);
             cluster.say("two");
             assertThat(cluster.agreed(2)).containsExactly("one", "two");
         }

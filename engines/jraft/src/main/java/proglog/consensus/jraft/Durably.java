@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import proglog.storage.DurableFiles;
 
-/// The former name of [DurableFiles], for programs that use it.
+/// The former name of [DurableFiles].
+///
+/// @deprecated use [DurableFiles]
+@Deprecated
 public final class Durably {
 
     private Durably() {}

@@ -13,7 +13,7 @@ import proglog.Task;
 
 /// The seed addresses: where members may be. For a DNS name, these are all addresses that it has or
 /// had. For one thread only.
-final class Places {
+final class SeedAddresses {
 
     private static final String DNS = "dns:///";
     private static final int REMEMBERED = 64;
@@ -23,7 +23,7 @@ final class Places {
     private final Map<HostPort, SequencedSet<String>> found = new HashMap<>();
     private final Set<String> unknown = new LinkedHashSet<>();
 
-    Places(List<String> join, Resolver resolver) {
+    SeedAddresses(List<String> join, Resolver resolver) {
         this.join = join;
         this.resolver = resolver;
     }

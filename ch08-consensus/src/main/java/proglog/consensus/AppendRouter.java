@@ -16,17 +16,17 @@ import proglog.consensus.routing.LeaderWatch;
 
 /// Routes an append to the leader, and retries it while that is safe: if nothing has happened, or
 /// if the batch has a sequence by which the leader detects duplicates. For many threads.
-final class Appends {
+final class AppendRouter {
 
     private final Consensus<?> consensus;
-    private final Proposals proposals;
+    private final LeaderAppender proposals;
     private final Forwarding forwarding;
     private final LeaderWatch watch;
     private final ReplicatedLogConfig config;
 
-    Appends(
+    AppendRouter(
             Consensus<?> consensus,
-            Proposals proposals,
+            LeaderAppender proposals,
             Forwarding forwarding,
             LeaderWatch watch,
             ReplicatedLogConfig config) {

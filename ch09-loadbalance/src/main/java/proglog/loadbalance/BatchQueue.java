@@ -25,7 +25,7 @@ import proglog.grpc.NotPermittedException;
 /// ```
 ///
 /// Batches that are sent again keep their places: the order of the sends holds in the log.
-final class Delivery {
+final class BatchQueue {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
 
@@ -42,7 +42,7 @@ final class Delivery {
     private boolean hasAnswered; // the open stream, at least once
 
     /// @param producerIds gives an id by which the cluster is to know this producer
-    Delivery(ProducerConfig config, LongSupplier producerIds) {
+    BatchQueue(ProducerConfig config, LongSupplier producerIds) {
         this.config = config;
         this.producerIds = producerIds;
         this.producerId = producerIds.getAsLong();

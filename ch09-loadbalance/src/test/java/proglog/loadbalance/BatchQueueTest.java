@@ -18,9 +18,9 @@ import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.grpc.NotPermittedException;
 
-/// Task 9.4: [Delivery#ended]. Which batch is next, and which one a failure is about.
+/// Task 9.4: [BatchQueue#ended]. Which batch is next, and which one a failure is about.
 @Tag("task-9.4")
-final class DeliveryTest {
+final class BatchQueueTest {
 
     private static final long MS = 1_000_000;
 
@@ -30,8 +30,8 @@ final class DeliveryTest {
     private final NotPermittedException notYou =
             new NotPermittedException("not you", new IllegalStateException());
 
-    private final Delivery delivery =
-            new Delivery(
+    private final BatchQueue queue =
+            new BatchQueue(
                     ProducerConfig.defaults()
                             .withBatches(250, 4)
                             .withTimeouts(Duration.ofMillis(100), Duration.ofMillis(10)),
@@ -40,16 +40,16 @@ final class DeliveryTest {
     @Test
     void sendsTheFirstValuesAtOnceAndCollectsLaterOnes() {
         var _ = add(Bytes.utf8("a"), 0);
-        ProducerBatch first = delivery.next();
+        ProducerBatch first = queue.next();
         var _ = add(Bytes.utf8("b"), 0);
-        delivery.next();
+        queue.next();
         var _ = add(Bytes.utf8("c"), 0);
 
-        assertThat(delivery.hasNext()).as("room left, and two in flight").isFalse();
+        assertThat(queue.hasNext()).as("room left, and two in flight").isFalse();
         var _ = add(Bytes.utf8("d"), 0);
-        assertThat(delivery.answered()).isSameAs(first);
-        assertThat(delivery.hasNext()).isTrue();
-        assertThat(delivery.next().toBatch())
+        assertThat(queue.answered()).isSameAs(first);
+        assertThat(queue.hasNext()).isTrue();
+        assertThat(queue.next().toBatch())
                 .isEqualTo(
                         new Batch(
                                 List.of(Bytes.utf8("c"), Bytes.utf8("d")),
@@ -63,7 +63,7 @@ final class DeliveryTest {
         }
 
         assertThat(sendAll()).extracting(batch -> batch.toBatch().size()).containsExactly(2, 2);
-        delivery.answered();
+        queue.answered();
         assertThat(sendAll()).extracting(batch -> batch.toBatch().size()).containsExactly(1);
     }
 
@@ -72,8 +72,8 @@ final class DeliveryTest {
         PendingSend<OffsetRange> pair = many("a", "b");
         PendingSend<OffsetRange> large = many("c".repeat(200), "d".repeat(200));
         CompletableFuture<Long> single = add(Bytes.utf8("e"), 0);
-        delivery.add(pair, 0); // has no room behind the first
-        delivery.add(large, 0); // nor anywhere
+        queue.add(pair, 0); // has no room behind the first
+        queue.add(large, 0); // nor anywhere
 
         List<ProducerBatch> sent = sendAll();
         sent.getFirst().complete(10);
@@ -95,7 +95,7 @@ final class DeliveryTest {
         full(6);
 
         assertThat(sendAll()).hasSize(4);
-        delivery.answered();
+        queue.answered();
         assertThat(sendAll()).hasSize(1);
     }
 
@@ -103,9 +103,9 @@ final class DeliveryTest {
     void repeatsBatchesInOrderAndWithTheirNumbers() {
         full(3);
         List<Batch> sent = batches(sendAll());
-        delivery.answered();
+        queue.answered();
 
-        assertThat(delivery.ended(unknown)).isEmpty();
+        assertThat(queue.ended(unknown)).isEmpty();
         var _ = add(Bytes.utf8("later"), 0);
 
         assertThat(batches(sendAll())).isEqualTo(sent.subList(1, 3));
@@ -116,7 +116,7 @@ final class DeliveryTest {
     void addsNothingToABatchThatWasSent() {
         var _ = add(Bytes.utf8("a"), 0);
         List<Batch> sent = batches(sendAll());
-        delivery.ended(unknown);
+        queue.ended(unknown);
 
         var _ = add(Bytes.utf8("b"), 0);
 
@@ -128,14 +128,14 @@ final class DeliveryTest {
         List<CompletableFuture<Long>> sends = full(3);
         sendAll();
 
-        assertThat(delivery.ended(tooLarge)).isEmpty();
-        ProducerBatch first = delivery.next();
-        assertThat(delivery.hasNext()).as("one at a time").isFalse();
-        assertThat(delivery.answered()).isSameAs(first);
+        assertThat(queue.ended(tooLarge)).isEmpty();
+        ProducerBatch first = queue.next();
+        assertThat(queue.hasNext()).as("one at a time").isFalse();
+        assertThat(queue.answered()).isSameAs(first);
         assertThat(sendAll()).hasSize(2);
-        assertThat(delivery.ended(tooLarge)).isEmpty();
-        ProducerBatch second = delivery.next();
-        Optional<ProducerBatch> refused = delivery.ended(tooLarge);
+        assertThat(queue.ended(tooLarge)).isEmpty();
+        ProducerBatch second = queue.next();
+        Optional<ProducerBatch> refused = queue.ended(tooLarge);
 
         assertThat(refused).contains(second);
         second.fail(tooLarge);
@@ -148,7 +148,7 @@ final class DeliveryTest {
     void failsTheFirstBatchWithoutPermission() {
         List<CompletableFuture<Long>> sends = full(2);
 
-        ProducerBatch refused = delivery.ended(notYou).orElseThrow();
+        ProducerBatch refused = queue.ended(notYou).orElseThrow();
         refused.fail(notYou);
 
         assertThat(failure(sends.getFirst())).isSameAs(notYou);
@@ -159,9 +159,9 @@ final class DeliveryTest {
     void doesNotKnowTheOutcomeWhenThePermissionWasRevoked() {
         List<CompletableFuture<Long>> sends = full(2);
         sendAll();
-        delivery.answered();
+        queue.answered();
 
-        ProducerBatch refused = delivery.ended(notYou).orElseThrow();
+        ProducerBatch refused = queue.ended(notYou).orElseThrow();
         refused.fail(notYou);
 
         assertThat(failure(sends.getLast()))
@@ -175,25 +175,25 @@ final class DeliveryTest {
         sends.add(add(Bytes.wrap(new byte[200]), 0));
         sends.add(add(Bytes.wrap(new byte[200]), 50 * MS));
         sendAll();
-        delivery.ended(notNow);
+        queue.ended(notNow);
 
-        List<ProducerBatch> late = delivery.expire(100 * MS);
+        List<ProducerBatch> late = queue.expire(100 * MS);
         late.forEach(batch -> batch.fail(notNow));
 
         assertThat(late).hasSize(1);
         assertThat(failure(sends.getFirst())).as("nothing happened").isSameAs(notNow);
-        assertThat(delivery.remainingNanos(100 * MS)).isEqualTo(50 * MS);
+        assertThat(queue.remainingNanos(100 * MS)).isEqualTo(50 * MS);
     }
 
     @Test
     void neverDeniesABatchThatMayBeStored() {
         CompletableFuture<Long> send = add(Bytes.utf8("a"), 0);
         sendAll();
-        delivery.ended(unknown);
+        queue.ended(unknown);
         sendAll();
-        delivery.ended(notNow);
+        queue.ended(notNow);
 
-        delivery.expire(100 * MS).forEach(batch -> batch.fail(notNow));
+        queue.expire(100 * MS).forEach(batch -> batch.fail(notNow));
 
         assertThat(failure(send)).isInstanceOf(OutcomeUnknownException.class);
     }
@@ -201,24 +201,24 @@ final class DeliveryTest {
     @Test
     void waitsLongerTheMoreOftenItFails() {
         full(1);
-        assertThat(delivery.pauseNanos()).isZero();
-        delivery.ended(notNow);
-        long once = delivery.pauseNanos();
-        delivery.timedOut();
-        delivery.timedOut();
+        assertThat(queue.pauseNanos()).isZero();
+        queue.ended(notNow);
+        long once = queue.pauseNanos();
+        queue.timedOut();
+        queue.timedOut();
 
         assertThat(once).isPositive();
-        assertThat(delivery.pauseNanos()).isGreaterThan(once);
-        assertThat(delivery.answerTimeoutNanos()).isEqualTo(40 * MS);
-        delivery.next();
-        delivery.answered();
-        assertThat(delivery.pauseNanos()).isZero();
-        assertThat(delivery.answerTimeoutNanos()).isEqualTo(10 * MS);
+        assertThat(queue.pauseNanos()).isGreaterThan(once);
+        assertThat(queue.answerTimeoutNanos()).isEqualTo(40 * MS);
+        queue.next();
+        queue.answered();
+        assertThat(queue.pauseNanos()).isZero();
+        assertThat(queue.answerTimeoutNanos()).isEqualTo(10 * MS);
     }
 
     private CompletableFuture<Long> add(Bytes value, long now) {
         PendingSend<Long> send = PendingSend.of(value);
-        delivery.add(send, now);
+        queue.add(send, now);
         return send.result();
     }
 
@@ -232,8 +232,8 @@ final class DeliveryTest {
 
     private List<ProducerBatch> sendAll() {
         List<ProducerBatch> sent = new ArrayList<>();
-        while (delivery.hasNext()) {
-            sent.add(delivery.next());
+        while (queue.hasNext()) {
+            sent.add(queue.next());
             sent.getLast().toBatch();
         }
         return sent;

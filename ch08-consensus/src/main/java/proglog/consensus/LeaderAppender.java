@@ -23,7 +23,7 @@ import proglog.consensus.tracing.ReplicationSpans;
 
 /// Proposes batches on the leader: each batch with a sequence once, and with times that never go
 /// back. For many threads.
-public final class Proposals {
+public final class LeaderAppender {
 
     private final Consensus<OffsetRange> consensus;
     private final LogStateMachine machine;
@@ -40,7 +40,7 @@ public final class Proposals {
     private long term = -1; // of the batches in flight; guarded by lock
     private long timeNanos = Long.MIN_VALUE; // of the last proposed batch; guarded by lock
 
-    Proposals(
+    LeaderAppender(
             Consensus<OffsetRange> consensus,
             LogStateMachine machine,
             AppliedRecords records,

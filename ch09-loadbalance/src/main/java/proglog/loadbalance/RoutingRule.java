@@ -3,7 +3,7 @@ package proglog.loadbalance;
 import proglog.Task;
 
 /// Which server takes a call.
-enum Destination {
+enum RoutingRule {
     /// Calls that change state, or must see the newest state.
     LEADER,
     /// Calls that read the log, which is the same on every node. They take load off the leader.
@@ -13,7 +13,7 @@ enum Destination {
 
     /// Which server takes a call of `method`, such as `log.v1.Log/Produce`.
     @Task("9.1")
-    static Destination of(String method) {
+    static RoutingRule of(String method) {
         return switch (method) {
             case "log.v1.Log/Produce",
                     "log.v1.Log/ProduceStream",

@@ -25,21 +25,21 @@ import proglog.consensus.routing.Acknowledged;
 
 /// Which batches a leader proposes, and when it answers.
 @Tag("task-8.4")
-final class ProposalsTest {
+final class LeaderAppenderTest {
 
     private final SettableClock clock = new SettableClock();
     private final RaftLogReader records = new RaftLogReader();
     private final LogStateMachine machine = new LogStateMachine(records);
     private final ScriptedConsensus<OffsetRange> consensus =
             new ScriptedConsensus<>(ScriptedConsensus.SELF, machine, true);
-    private final Proposals proposals =
-            new Proposals(
+    private final LeaderAppender proposals =
+            new LeaderAppender(
                     consensus,
                     machine,
                     records,
                     ReplicatedLogConfig.of(ScriptedConsensus.SELF, Path.of("")).withClock(clock));
 
-    ProposalsTest() {
+    LeaderAppenderTest() {
         records.attach(consensus);
         consensus.listen(now -> {
             if (!now.isSelf()) {

@@ -13,7 +13,7 @@ import proglog.Task;
 ///
 /// Damage to the last batch of a log that was not closed looks like a torn write, because no frame
 /// follows it.
-final class LaterFrames {
+final class TornWriteCheck {
 
     private static final int WINDOW_BYTES = 1024 * 1024;
 
@@ -22,7 +22,7 @@ final class LaterFrames {
     private final long offset; // of the damaged frame
     private final Checksum checksum;
 
-    private LaterFrames(Store store, long damaged, long offset) {
+    private TornWriteCheck(Store store, long damaged, long offset) {
         this.store = store;
         this.damaged = damaged;
         this.offset = offset;
@@ -46,12 +46,12 @@ final class LaterFrames {
     /// The position of an intact frame that says that the position `damaged` was synced before; -1
     /// when there is none. `offset` is the first offset of the damaged frame.
     static long witness(Store store, long damaged, long offset) throws IOException {
-        return new LaterFrames(store, damaged, offset).find(damaged);
+        return new TornWriteCheck(store, damaged, offset).find(damaged);
     }
 
     /// The position of the next intact frame after the position `damaged`; -1 when there is none.
     static long next(Store store, long damaged, long offset) throws IOException {
-        return new LaterFrames(store, damaged, offset).find(-1);
+        return new TornWriteCheck(store, damaged, offset).find(-1);
     }
 
     /// The first intact frame before which the file was synced beyond the position `unsynced`.

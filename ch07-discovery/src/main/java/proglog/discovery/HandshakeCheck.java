@@ -8,7 +8,7 @@ import proglog.Task;
 ///
 /// A name belongs to the first node that uses it, until that node has left or failed. A node with
 /// the same name and the same address is the same one, started again.
-record Admission(Hello self, Supplier<MembershipView> view) {
+record HandshakeCheck(Hello self, Supplier<MembershipView> view) {
 
     @Task("7.2")
     Verdict judge(Hello other) {

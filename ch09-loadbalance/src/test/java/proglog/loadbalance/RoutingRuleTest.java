@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Task 9.1: [Destination#of], which server takes a call.
+/// Task 9.1: [RoutingRule#of], which server takes a call.
 @Tag("task-9.1")
-final class DestinationTest {
+final class RoutingRuleTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -23,7 +23,7 @@ final class DestinationTest {
         "cluster.v1.Cluster/WatchServers, ANYONE",
         "grpc.health.v1.Health/Check, ANYONE"
     })
-    void everyMethodHasItsServers(String method, Destination expected) {
-        assertThat(Destination.of(method)).as("see README.md, Task 9.1").isEqualTo(expected);
+    void everyMethodHasItsServers(String method, RoutingRule expected) {
+        assertThat(RoutingRule.of(method)).as("see README.md, Task 9.1").isEqualTo(expected);
     }
 }

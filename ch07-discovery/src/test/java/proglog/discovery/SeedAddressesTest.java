@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The seed addresses.
 @Tag("task-7.3")
-final class PlacesTest {
+final class SeedAddressesTest {
 
     private List<String> zone = List.of(); // what the DNS has now; nothing is a failure
-    private final Places places =
-            new Places(List.of("10.0.0.9:8401", "dns:///nodes:8401"), this::resolve);
+    private final SeedAddresses places =
+            new SeedAddresses(List.of("10.0.0.9:8401", "dns:///nodes:8401"), this::resolve);
 
     @Test
     void areTheAddressesGivenAndAllOfAName() {

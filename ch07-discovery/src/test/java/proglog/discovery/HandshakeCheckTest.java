@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 /// Which nodes may connect, after the TLS handshake.
 @Tag("task-7.2")
-final class AdmissionTest {
+final class HandshakeCheckTest {
 
     private static final Hello SELF = new Hello("ours", "a", "a:1", "run-a");
 
     private MembershipView view = MembershipView.EMPTY;
-    private final Admission admission = new Admission(SELF, () -> view);
+    private final HandshakeCheck admission = new HandshakeCheck(SELF, () -> view);
 
     @Test
     void welcomesAnotherNodeOfTheCluster() {

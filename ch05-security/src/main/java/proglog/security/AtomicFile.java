@@ -20,7 +20,7 @@ import proglog.Bytes;
 /// a part of it. Immutable.
 ///
 /// @param permissions such as `rw-------`; ignored where files have none
-record WholeFile(Path path, Bytes contents, String permissions) {
+record AtomicFile(Path path, Bytes contents, String permissions) {
 
     /// Readable by its owner only.
     static final String SECRET = "rw-------";
