@@ -16,7 +16,7 @@
 
   <properties>
     <!-- -Ppit; docs/mutations.md has the reasons -->
-    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterProduceCommand*,*.ClusterConsumeCommand*,*.ClusterOffsetsCommand*,*.ServersCommand*,*.ClusterHealthCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Restore</pit.excludedClasses>
+    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterConnection*,*.NamedConsumeCommand*,*.ServersCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Restore</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.excludedTests>*RecoverTest,*LocalClusterTest,*ServeProcessTest,*BrowserTest,*RollingRestartTest</pit.excludedTests>
   </properties>

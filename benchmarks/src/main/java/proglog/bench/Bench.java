@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import proglog.CommitLogException;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 
 /// Runs a list of measurements with the options of the command line. For one thread only.
 final class Bench {

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
 import proglog.bench.others.OtherSystems;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 
 /// Measures three nodes of ours against three of Kafka, etcd and NATS, and prints a report as JSON.
 @Command(

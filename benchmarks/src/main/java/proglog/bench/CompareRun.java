@@ -13,7 +13,7 @@ import proglog.bench.others.Encryption;
 import proglog.bench.others.OtherSystems;
 import proglog.bench.others.ServerPrograms;
 import proglog.bench.others.SystemInfo;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 import proglog.security.TlsFiles;
 
 /// Runs a comparison: starts all systems, measures each load, and stops them.

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 import proglog.loadbalance.Main;
 
 @Tag("cluster")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import proglog.bench.others.OtherSystems;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 
 class CompareBenchTest {
 

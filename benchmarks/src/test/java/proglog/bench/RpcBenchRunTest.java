@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 
 /// The whole bench in very little time: that every figure is there, not how fast anything is.
 class RpcBenchRunTest {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /// The options by which a command connects to a server, in plaintext. Chapter 5 adds certificates.
 /// For one thread only.
-public class ChannelOptions {
+public class ChannelOptions implements LogConnection.Options {
 
     @Option(
             names = "--addr",
@@ -43,14 +43,33 @@ public class ChannelOptions {
 
     /// A builder of a channel to `address`.
     protected ManagedChannelBuilder<?> channelTo(String address) throws IOException {
-        return Grpc.newChannelBuilder(HostResolverProvider.target(address), credentials());
+        return channelTo(address, credentials());
+    }
+
+    private static ManagedChannelBuilder<?> channelTo(
+            String address, ChannelCredentials credentials) {
+        return Grpc.newChannelBuilder(HostResolverProvider.target(address), credentials);
     }
 
     /// Opens a channel, which connects when it is first used. The caller closes it.
     public final ManagedChannel open() throws IOException {
+        return open(channelTo(address), headers);
+    }
+
+    @Override
+    public LogConnection connect() throws IOException {
+        return new SingleServer(open());
+    }
+
+    /// Connects to the server at `address`, and sends `headers` with every call.
+    public static LogConnection connect(
+            String address, ChannelCredentials credentials, List<String> headers) {
+        return new SingleServer(open(channelTo(address, credentials), headers));
+    }
+
+    private static ManagedChannel open(ManagedChannelBuilder<?> builder, List<String> headers) {
         TransportLog.turnOff();
-        return channelTo(address)
-                .intercept(attaching(headers))
+        return builder.intercept(attaching(headers))
                 .maxInboundMessageSize(ServerLimits.standard().messageBytes())
                 // A consumer that waits for records sends nothing: only pings tell it that the
                 // server is gone.

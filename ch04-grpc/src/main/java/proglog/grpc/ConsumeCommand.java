@@ -1,6 +1,5 @@
 package proglog.grpc;
 
-import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Callable;
@@ -11,15 +10,17 @@ import proglog.LogCursor;
 import proglog.OffsetRange;
 
 /// `proglog consume`: prints records from an offset or a time on; with `--follow` it waits for
-/// more.
+/// more. Chapter 10 extends it by consumers with a name.
 @Command(
         name = "consume",
         mixinStandardHelpOptions = true,
-        description = "Prints the records of a log, a line each.",
+        description =
+                "Prints the records of a log, a line each. With a cluster's address it reads from"
+                    + " the followers, and switches to another node when one fails.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all requested records are printed",
-            "1:the server cannot be reached, or its log is unavailable",
+            "1:the log cannot be reached, or cannot read now",
             "2:wrong usage",
             "4:not permitted",
             "5:the log does not have that offset",
@@ -27,34 +28,41 @@ import proglog.OffsetRange;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  proglog consume",
-            "  proglog consume --from 100 --count 10 --output json",
-            "  proglog consume --since 10m --follow"
+            "  ./proglog consume > everything.txt",
+            "  ./proglog consume --from 100 --count 10 --output json",
+            "  ./proglog consume --since 10m --follow",
+            "  ./proglog consume --tail 10 -J | jq .text",
+            "  ./proglog consume --format '%%o %%d %%s\\n'"
         })
-final class ConsumeCommand implements Callable<Integer> {
+public class ConsumeCommand implements Callable<Integer> {
 
-    @Mixin private final ChannelOptions server;
+    @Mixin private final LogConnection.Options server;
     @Mixin private ConsumeOptions options = new ConsumeOptions();
     private final Terminal terminal;
 
-    ConsumeCommand(ChannelOptions server, Terminal terminal) {
+    /// The command for the log that `server` names.
+    public ConsumeCommand(LogConnection.Options server, Terminal terminal) {
         this.server = server;
         this.terminal = terminal;
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        ManagedChannel channel = server.open();
-        try (RemoteLog log = new RemoteLog(channel);
-                OutputStream out = terminal.out()) {
-            OffsetRange there = log.offsets();
-            long first = options.first(log, there);
-            try (LogCursor cursor = log.follow(first)) {
+    public final Integer call() throws IOException, InterruptedException {
+        try (OutputStream out = terminal.out()) {
+            print(options, out);
+        }
+        return ExitCode.OK;
+    }
+
+    /// Prints the records that `options` ask for.
+    protected void print(ConsumeOptions options, OutputStream out)
+            throws IOException, InterruptedException {
+        try (LogConnection connection = server.connect()) {
+            OffsetRange there = connection.offsets();
+            long first = options.first(connection.log(), there);
+            try (LogCursor cursor = connection.log().follow(first)) {
                 options.print(cursor, first, there, out, () -> {});
             }
-            return ExitCode.OK;
-        } finally {
-            channel.shutdownNow();
         }
     }
 }

@@ -1,6 +1,5 @@
 package proglog.grpc;
 
-import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -20,18 +19,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "health",
         mixinStandardHelpOptions = true,
-        description = "Asks whether a server takes calls.",
+        description = "Asks whether a server takes calls, or whether any server of a cluster does.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the server takes calls",
             "1:it does not, or cannot be reached",
             "2:wrong usage"
-        })
-final class HealthCommand implements Callable<Integer> {
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  ./proglog health", "  ./proglog health --addr 127.0.0.1:8410"})
+public final class HealthCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Mixin private final ChannelOptions server;
+    @Mixin private final LogConnection.Options server;
 
     @Option(
             names = "--service",
@@ -39,16 +40,16 @@ final class HealthCommand implements Callable<Integer> {
             description = "One service, such as log.v1.Log. Default: the server as a whole.")
     private String service = "";
 
-    HealthCommand(ChannelOptions server) {
+    /// The command for the server that `server` names.
+    public HealthCommand(LogConnection.Options server) {
         this.server = server;
     }
 
     @Override
     public Integer call() throws IOException {
-        ManagedChannel channel = server.open();
-        try {
+        try (LogConnection connection = server.connect()) {
             ServingStatus found =
-                    HealthGrpc.newBlockingStub(channel)
+                    HealthGrpc.newBlockingStub(connection.channel())
                             .withDeadlineAfter(5, TimeUnit.SECONDS)
                             .check(HealthCheckRequest.newBuilder().setService(service).build())
                             .getStatus();
@@ -58,8 +59,6 @@ final class HealthCommand implements Callable<Integer> {
             return found == ServingStatus.SERVING ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (StatusRuntimeException failure) {
             throw Failures.of(failure);
-        } finally {
-            channel.shutdownNow();
         }
     }
 }

@@ -1,6 +1,5 @@
 package proglog.grpc;
 
-import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -14,27 +13,36 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "offsets",
         mixinStandardHelpOptions = true,
-        description = "Prints which offsets can be read: [first, next).")
-final class OffsetsCommand implements Callable<Integer> {
+        description =
+                "Prints the readable offsets: [first, next). With a cluster's address they include"
+                    + " every record acknowledged before the call.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:printed",
+            "1:the log cannot be reached",
+            "2:wrong usage",
+            "4:not permitted"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  ./proglog offsets")
+public final class OffsetsCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Mixin private final ChannelOptions server;
+    @Mixin private final LogConnection.Options server;
 
-    OffsetsCommand(ChannelOptions server) {
+    /// The command for the log that `server` names.
+    public OffsetsCommand(LogConnection.Options server) {
         this.server = server;
     }
 
     @Override
     public Integer call() throws IOException {
-        ManagedChannel channel = server.open();
-        try (RemoteLog log = new RemoteLog(channel)) {
+        try (LogConnection connection = server.connect()) {
             PrintWriter out = spec.commandLine().getOut();
-            out.println(log.offsets());
+            out.println(connection.offsets());
             out.flush();
             return ExitCode.OK;
-        } finally {
-            channel.shutdownNow();
         }
     }
 }

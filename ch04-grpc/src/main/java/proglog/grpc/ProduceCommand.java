@@ -1,124 +1,108 @@
 package proglog.grpc;
 
-import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import proglog.Batch;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import proglog.Bytes;
 import proglog.OffsetRange;
 
-/// `proglog produce`: each line of its input becomes a record, on one stream.
+/// `proglog produce`: appends each line of its input as a record.
 @Command(
         name = "produce",
         mixinStandardHelpOptions = true,
         description = {
-            "Appends each line of the files, or of standard input, as a record and prints its"
-                    + " offset, when it is as durable as the log promises."
+            "Appends each line of the files, or of standard input, as a record without its line"
+                + " feed. An offset is printed once the record is as durable as the log promises:"
+                + " in a cluster, on the disks of a majority. With a cluster's address it retries,"
+                + " and stores each line only once."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all lines are appended",
-            "1:the log cannot be reached, or cannot append now: the lines without an offset are not"
+            "1:the log cannot be reached, or cannot append now: lines without an offset were not"
                     + " appended",
-            "2:wrong usage, or a line that the log refuses",
-            "3:the connection broke: lines without an offset may be appended or not",
+            "2:wrong usage, or the log rejected a line",
+            "3:lines without an offset may or may not be appended",
             "4:not permitted"
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  echo hello | proglog produce",
-            "  seq 1 100000 | proglog produce --addr 127.0.0.1:8400 | tail -n 1"
+            "  echo hello | ./proglog produce",
+            "  ./proglog produce --output ranges access.log",
+            "  ./proglog produce --whole order.json",
+            "  find . -print0 | ./proglog produce -D '\\0'",
+            "  tail -f access.log | ./proglog produce --addr proglog:///10.0.0.7:8400 --certs certs"
         })
-final class ProduceCommand implements Callable<Integer> {
+public final class ProduceCommand implements Callable<Integer> {
 
-    // With a longer one, gRPC would end the stream without saying why.
-    private static final int MAX_VALUE_BYTES = 16 * 1024 * 1024;
-
-    @Mixin private final ChannelOptions server;
+    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private final LogConnection.Options server;
     @Mixin private ProduceOptions options = new ProduceOptions();
     private final Terminal terminal;
-    // After the last line that was sent; written before the offsets are finished.
-    private volatile Optional<IllegalArgumentException> tooLong = Optional.empty();
 
-    ProduceCommand(ChannelOptions server, Terminal terminal) {
+    /// The command for the log that `server` names.
+    public ProduceCommand(LogConnection.Options server, Terminal terminal) {
         this.server = server;
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var _ = options.size(); // fails before anything is sent if a file cannot be read
-        ManagedChannel channel = server.open();
-        try {
-            OffsetQueue offsets = new OffsetQueue();
-            BatchStream stream = BatchStream.start(channel, offsets);
-            Thread.ofVirtual().name("lines").start(() -> send(stream, offsets));
-            print(offsets);
-            return ExitCode.OK;
-        } finally {
-            channel.shutdownNow();
-        }
-    }
-
-    // The outermost frame of its thread.
-    private void send(BatchStream stream, OffsetQueue offsets) {
-        try {
-            options.sendLines(terminal.in(), lines -> send(lines, stream, offsets));
-            offsets.finish();
-            stream.finish();
-        } catch (IOException | InterruptedException failure) {
-            stream.abandon("cannot read the next line: " + failure.getMessage());
-        }
-    }
-
-    private boolean send(List<Bytes> lines, BatchStream stream, OffsetQueue offsets)
-            throws InterruptedException {
-        for (Bytes line : lines) {
-            if (line.length() > MAX_VALUE_BYTES) {
-                tooLong =
-                        Optional.of(
-                                new IllegalArgumentException(
-                                        "a value of %s bytes is over the limit of %s bytes"
-                                                .formatted(line.length(), MAX_VALUE_BYTES)));
-                return false;
-            }
-            if (!offsets.awaitRoom(stream)) {
-                return false;
-            }
-            stream.send(Batch.of(line));
-        }
-        return true;
-    }
-
-    private void print(OffsetQueue offsets) throws IOException, InterruptedException {
-        long printed = 0;
-        try (OutputStream out = terminal.out()) {
+        ProgressBar progress =
+                new ProgressBar(
+                        spec.commandLine().getErr(), Terminal.isTerminal(2), options.size());
+        PendingOffsets pending = new PendingOffsets();
+        try (LogConnection connection = server.connect();
+                OutputStream out = terminal.out()) {
+            LogConnection.Sender sender = connection.sender();
+            Thread lines =
+                    Thread.ofPlatform().daemon().name("lines").start(() -> send(sender, pending));
             OffsetPrinter printer = options.printer(out);
             try {
-                OptionalLong offset = offsets.next();
-                while (offset.isPresent()) {
-                    printer.print(new OffsetRange(offset.getAsLong(), offset.getAsLong() + 1));
-                    printed++;
-                    if (!offsets.isReady()) {
-                        printer.flush();
-                    }
-                    offset = offsets.next();
-                }
-                if (tooLong.isPresent()) {
-                    throw tooLong.get();
-                }
+                pending.printTo(printer, progress);
             } catch (IllegalArgumentException reason) {
-                throw options.refused(printed + 1, reason);
+                throw options.refused(pending.stored() + 1, reason);
             } finally {
+                lines.interrupt();
+                progress.end();
                 printer.end();
             }
         }
+        return ExitCode.OK;
+    }
+
+    // The outermost frame of its thread.
+    private void send(LogConnection.Sender sender, PendingOffsets pending) {
+        try {
+            try {
+                options.sendLines(terminal.in(), lines -> send(lines, sender, pending));
+                sender.finish();
+                pending.end();
+            } catch (IOException | RuntimeException failure) {
+                pending.fail(failure);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt(); // the printing thread has failed
+        }
+    }
+
+    private static boolean send(
+            List<Bytes> lines, LogConnection.Sender sender, PendingOffsets pending)
+            throws InterruptedException {
+        long bytes = lines.stream().mapToLong(line -> line.length() + 1L).sum();
+        for (CompletableFuture<OffsetRange> request : sender.send(lines)) {
+            if (!pending.add(request, bytes)) {
+                return false;
+            }
+            bytes = 0; // the first request counts for all
+        }
+        return true;
     }
 }

@@ -55,7 +55,7 @@ record ServedNode(
                         network,
                         ReplicatedLogConfig.of(self, config.directory()));
         network.start(address(self.raftAddress()));
-        AppendRouter appends = new AppendRouter(new AtomicInteger());
+        AppendCounter appends = new AppendCounter(new AtomicInteger());
         LogServer server =
                 security.guard(LogServer.builder(), ClusterService.actions())
                         .limits(impatient())
@@ -104,7 +104,7 @@ record ServedNode(
     }
 
     /// Counts calls that append.
-    private record AppendRouter(AtomicInteger count) implements ServerInterceptor {
+    private record AppendCounter(AtomicInteger count) implements ServerInterceptor {
 
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import proglog.agent.Backup;
-import proglog.loadbalance.Proglog;
 
 /// `proglog backup`: saves the contents of a running cluster to a file.
 @Command(
@@ -55,12 +54,7 @@ public final class BackupCommand extends ClientCommand {
     }
 
     @Override
-    boolean existsForSingleServer() {
-        return false;
-    }
-
-    @Override
-    int run(Proglog cluster) throws IOException {
+    int run(ClusterConnection cluster) throws IOException {
         out().println(Backup.write(channel(cluster), file));
         out().flush();
         return ExitCode.OK;

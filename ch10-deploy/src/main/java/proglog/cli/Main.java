@@ -11,6 +11,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import proglog.agent.Version;
+import proglog.grpc.HealthCommand;
+import proglog.grpc.OffsetsCommand;
+import proglog.grpc.ProduceCommand;
 import proglog.grpc.WholeNumbers;
 import proglog.security.CertsCommand;
 import proglog.storage.LogCommand;
@@ -100,12 +103,16 @@ public final class Main {
 
     private static SequencedMap<String, Supplier<Object>> commands(CommandContext context) {
         SequencedMap<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("produce", () -> new ClusterProduceCommand(context));
-        commands.put("consume", () -> new ClusterConsumeCommand(context));
-        commands.put("offsets", () -> new ClusterOffsetsCommand(context));
+        commands.put(
+                "produce",
+                () -> new ProduceCommand(new ServerOptions(context), context.terminal()));
+        commands.put(
+                "consume",
+                () -> new NamedConsumeCommand(new ServerOptions(context), context.terminal()));
+        commands.put("offsets", () -> new OffsetsCommand(new ServerOptions(context)));
         commands.put("positions", () -> new PositionsCommand(context));
         commands.put("servers", () -> new ServersCommand(context));
-        commands.put("health", () -> new ClusterHealthCommand(context));
+        commands.put("health", () -> new HealthCommand(new ServerOptions(context)));
         commands.put("up", () -> new UpCommand(context));
         commands.put("down", () -> new DownCommand(context));
         commands.put("kill", () -> new KillCommand(context));

@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import proglog.OffsetRange;
 import proglog.grpc.LogPlace;
 import proglog.loadbalance.ConsumerOffsets;
-import proglog.loadbalance.Proglog;
 
 /// `proglog positions`: lists how far each consumer has read, and resets one.
 @Command(
@@ -55,13 +54,8 @@ final class PositionsCommand extends ClientCommand {
     }
 
     @Override
-    boolean existsForSingleServer() {
-        return false;
-    }
-
-    @Override
-    int run(Proglog cluster) {
-        OffsetRange there = offsets(cluster.log());
+    int run(ClusterConnection cluster) {
+        OffsetRange there = cluster.offsets();
         ConsumerOffsets committed = new ConsumerOffsets(channel(cluster));
         if (place.isPresent()) {
             String consumer =

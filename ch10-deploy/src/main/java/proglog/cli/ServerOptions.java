@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import proglog.grpc.ChannelOptions;
+import proglog.grpc.LogConnection;
 
 /// The options of a command that name the server and the client certificate. For one thread only.
-final class ServerOptions {
+final class ServerOptions implements LogConnection.Options {
 
     @Option(
             names = "--addr",
@@ -46,13 +47,27 @@ final class ServerOptions {
                             + " repeatable.")
     private List<String> headers = List.of();
 
+    private final CommandContext context;
+
+    ServerOptions(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public LogConnection connect() throws IOException {
+        Target target = target();
+        return target.isCluster()
+                ? target.connect()
+                : ChannelOptions.connect(target.address(), target.credentials(), headers);
+    }
+
     /// The server or cluster to call.
-    Target target(CommandContext context) throws IOException {
+    Target target() throws IOException {
         Optional<String> said = address.or(() -> context.variable("PROGLOG_ADDR"));
         Optional<Path> certs =
                 certificates.or(() -> context.variable("PROGLOG_CERTS").map(Path::of));
-        List<LocalNode> local = running(context);
-        String target = said.orElseGet(() -> defaultTarget(local, context));
+        List<LocalNode> local = running();
+        String target = said.orElseGet(() -> defaultTarget(local));
         boolean isOurs =
                 (said.isEmpty() && !local.isEmpty())
                         || local.stream().anyMatch(node -> target.equals(node.address()));
@@ -71,12 +86,12 @@ final class ServerOptions {
     }
 
     // If one node is running there is a cluster, even if it has no leader now.
-    private static List<LocalNode> running(CommandContext context) throws IOException {
+    private List<LocalNode> running() throws IOException {
         List<LocalNode> all = context.cluster().nodes();
         return RunningNode.findAll(all).isEmpty() ? List.of() : all;
     }
 
-    private static String defaultTarget(List<LocalNode> local, CommandContext context) {
+    private String defaultTarget(List<LocalNode> local) {
         return local.isEmpty()
                 ? LocalNode.HOST
                         + ":"

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import proglog.loadbalance.Proglog;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.Server;
@@ -36,12 +35,7 @@ final class ServersCommand extends ClientCommand {
     }
 
     @Override
-    boolean existsForSingleServer() {
-        return false;
-    }
-
-    @Override
-    int run(Proglog cluster) {
+    int run(ClusterConnection cluster) {
         Table table = new Table("id", "address", "leads");
         for (Server server : servers(channel(cluster))) {
             table.add(

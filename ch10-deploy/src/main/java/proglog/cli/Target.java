@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import io.grpc.ChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,8 +21,12 @@ record Target(String address, Optional<Path> certificates, Optional<String> name
         return address.startsWith(CLUSTER_SCHEME);
     }
 
-    /// Creates a client, which connects on first use. The caller closes it.
-    Proglog connect() throws IOException {
-        return Proglog.connect(address, SecureChannelOptions.credentials(certificates, name));
+    /// Connects with chapter 9's client, on first use. The caller closes the connection.
+    ClusterConnection connect() throws IOException {
+        return new ClusterConnection(Proglog.connect(address, credentials()));
+    }
+
+    ChannelCredentials credentials() throws IOException {
+        return SecureChannelOptions.credentials(certificates, name);
     }
 }

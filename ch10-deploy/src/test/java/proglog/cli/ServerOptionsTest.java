@@ -28,7 +28,11 @@ final class ServerOptionsTest {
     @Command
     private static final class Asking {
 
-        @Mixin private ServerOptions server = new ServerOptions();
+        @Mixin private final ServerOptions server;
+
+        Asking(CommandContext context) {
+            server = new ServerOptions(context);
+        }
     }
 
     @BeforeEach
@@ -104,12 +108,10 @@ final class ServerOptionsTest {
     }
 
     private Target target(String... arguments) throws IOException {
-        Asking asking = new Asking();
+        Terminal silent =
+                new Terminal(InputStream.nullInputStream(), OutputStream.nullOutputStream());
+        Asking asking = new Asking(new CommandContext(environment, silent));
         new CommandLine(asking).parseArgs(arguments);
-        return asking.server.target(
-                new CommandContext(
-                        environment,
-                        new Terminal(
-                                InputStream.nullInputStream(), OutputStream.nullOutputStream())));
+        return asking.server.target();
     }
 }

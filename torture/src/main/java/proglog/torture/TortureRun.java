@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import proglog.cli.StatusLine;
+import proglog.grpc.StatusLine;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 

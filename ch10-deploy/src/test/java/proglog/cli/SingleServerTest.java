@@ -15,15 +15,15 @@ import proglog.InMemoryLog;
 import proglog.grpc.LogServer;
 import proglog.grpc.LogService;
 
-/// What its help lists holds for a server of any chapter.
-final class ClusterProduceCommandTest {
+/// `produce` with the address of one server, of any chapter.
+final class SingleServerTest {
 
     private final InMemoryLog log = new InMemoryLog();
     private final LogServer server;
     private final Path folder;
     private final TestCli cli;
 
-    ClusterProduceCommandTest(@TempDir Path folder) throws IOException {
+    SingleServerTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
         this.cli = TestCli.in(folder.resolve("cluster"));
         this.server =

@@ -1,7 +1,6 @@
-package proglog.cli;
+package proglog.grpc;
 
 import java.io.PrintWriter;
-import proglog.grpc.Terminal;
 
 /// A line on a terminal that is overwritten in place. Prints nothing if the output is not a
 /// terminal. For one thread only.

@@ -1,4 +1,4 @@
-package proglog.cli;
+package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,8 +13,6 @@ import picocli.CommandLine;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
-import proglog.grpc.OffsetPrinter;
-import proglog.grpc.ProduceOptions;
 
 final class PendingOffsetsTest {
 
@@ -40,10 +38,10 @@ final class PendingOffsetsTest {
 
     @Test
     void printsCompletedOffsetsAfterAFailure() throws InterruptedException {
-        pending.add(CompletableFuture.failedFuture(new LogUnavailableException("nobody leads")), 1);
+        pending.add(CompletableFuture.failedFuture(new LogUnavailableException("no leader")), 1);
         pending.add(CompletableFuture.completedFuture(new OffsetRange(8, 9)), 1);
 
-        assertThatThrownBy(() -> pending.printTo(printer, hidden)).hasMessage("nobody leads");
+        assertThatThrownBy(() -> pending.printTo(printer, hidden)).hasMessage("no leader");
         assertThat(printed()).isEqualTo("8\n");
         assertThat(pending.add(CompletableFuture.completedFuture(new OffsetRange(9, 10)), 1))
                 .isFalse();
@@ -51,7 +49,7 @@ final class PendingOffsetsTest {
 
     @Test
     void reportsAnUnknownOutcomeFirst() throws InterruptedException {
-        pending.add(CompletableFuture.failedFuture(new LogUnavailableException("nobody leads")), 1);
+        pending.add(CompletableFuture.failedFuture(new LogUnavailableException("no leader")), 1);
         pending.add(CompletableFuture.failedFuture(new OutcomeUnknownException("perhaps")), 1);
 
         assertThatThrownBy(() -> pending.printTo(printer, hidden)).hasMessage("perhaps");

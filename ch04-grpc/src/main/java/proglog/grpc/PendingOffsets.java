@@ -1,4 +1,4 @@
-package proglog.cli;
+package proglog.grpc;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -8,10 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
-import proglog.grpc.OffsetPrinter;
 
-/// Offsets that a producer will report, queued in order until they are printed. One thread adds,
-/// another prints.
+/// Offsets that a log will report, queued in order until they are printed. One thread adds, another
+/// prints.
 final class PendingOffsets {
 
     private static final int AHEAD = 64 * 1024;

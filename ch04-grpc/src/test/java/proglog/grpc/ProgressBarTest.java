@@ -1,4 +1,4 @@
-package proglog.cli;
+package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package proglog.cli;
+package proglog.grpc;
 
 import java.io.PrintWriter;
 import java.time.Duration;

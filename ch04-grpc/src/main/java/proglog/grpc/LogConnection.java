@@ -1,0 +1,45 @@
+package proglog.grpc;
+
+import io.grpc.Channel;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import proglog.Bytes;
+import proglog.CommitLog;
+import proglog.OffsetRange;
+
+/// What the commands `produce`, `consume`, `offsets` and `health` call: one server, or from chapter
+/// 10 on a cluster. For many threads.
+public interface LogConnection extends AutoCloseable {
+
+    /// The options of a command that say what it connects to; a mixin for picocli.
+    interface Options {
+        /// Opens a connection, which the caller closes.
+        LogConnection connect() throws IOException;
+    }
+
+    /// Appends values without waiting for each answer. For one thread only.
+    interface Sender {
+        /// Sends `values` in one request or several, and returns the offsets of each request.
+        /// Blocks while too much is on its way.
+        List<CompletableFuture<OffsetRange>> send(List<Bytes> values) throws InterruptedException;
+
+        /// No value follows.
+        default void finish() {}
+    }
+
+    /// The channel, for calls of other services.
+    Channel channel();
+
+    /// The log at the other end.
+    CommitLog log();
+
+    /// The readable offsets, with every record that was acknowledged before this call.
+    OffsetRange offsets();
+
+    /// A sender, which ends with this connection.
+    Sender sender();
+
+    @Override
+    void close();
+}

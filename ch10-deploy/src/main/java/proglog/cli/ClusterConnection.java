@@ -1,0 +1,61 @@
+package proglog.cli;
+
+import io.grpc.Channel;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import proglog.Bytes;
+import proglog.CommitLog;
+import proglog.Consistency;
+import proglog.Deadline;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.grpc.LogConnection;
+import proglog.loadbalance.Producer;
+import proglog.loadbalance.Proglog;
+
+/// The connection to a cluster, by chapter 9's client, which finds the leader and retries. For many
+/// threads.
+record ClusterConnection(Proglog client) implements LogConnection {
+
+    private static final long PAST_END = Long.MAX_VALUE - 1;
+
+    @Override
+    public Channel channel() {
+        return client.channel();
+    }
+
+    @Override
+    public CommitLog log() {
+        return client.log();
+    }
+
+    /// A follower's own answer may be stale, so this makes a linearizable read past the end.
+    @Override
+    public OffsetRange offsets() {
+        try {
+            var _ = log().read(PAST_END, Consistency.LINEARIZABLE, Deadline.never());
+            throw new IllegalStateException("a log has a record at offset " + PAST_END);
+        } catch (OffsetOutOfRangeException there) {
+            return there.range();
+        }
+    }
+
+    @Override
+    public Sender sender() {
+        Producer producer = client.producer();
+        return values -> List.of(send(producer, values));
+    }
+
+    // Alone, a value that is refused gets a message of its own.
+    private static CompletableFuture<OffsetRange> send(Producer producer, List<Bytes> values) {
+        return values.size() == 1
+                ? producer.send(values.getFirst())
+                        .thenApply(offset -> new OffsetRange(offset, offset + 1))
+                : producer.sendAll(values);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

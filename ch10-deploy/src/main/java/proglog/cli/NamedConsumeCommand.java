@@ -1,0 +1,49 @@
+package proglog.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import proglog.OffsetRange;
+import proglog.grpc.ConsumeCommand;
+import proglog.grpc.ConsumeOptions;
+import proglog.grpc.Terminal;
+import proglog.loadbalance.Consumer;
+
+/// `proglog consume`, with `--name` for a consumer whose offset the cluster stores.
+final class NamedConsumeCommand extends ConsumeCommand {
+
+    @Option(
+            names = "--name",
+            paramLabel = "<name>",
+            description =
+                    "Continue where the last consumer of this name stopped: the cluster stores the"
+                            + " position. After a crash the last records may be printed again.")
+    private Optional<String> name = Optional.empty();
+
+    private final ServerOptions server;
+
+    NamedConsumeCommand(ServerOptions server, Terminal terminal) {
+        super(server, terminal);
+        this.server = server;
+    }
+
+    @Override
+    protected void print(ConsumeOptions options, OutputStream out)
+            throws IOException, InterruptedException {
+        if (name.isEmpty()) {
+            super.print(options, out);
+            return;
+        }
+        if (options.hasStart()) {
+            throw new IllegalArgumentException(
+                    "--name, --from, --since and --tail all set the start: use only one");
+        }
+        try (ClusterConnection cluster = server.target().connect()) {
+            OffsetRange there = cluster.offsets();
+            try (Consumer consumer = cluster.client().consumer(name.get())) {
+                options.print(consumer, consumer.position(), there, out, consumer::save);
+            }
+        }
+    }
+}
