@@ -16,7 +16,7 @@
 
   <properties>
     <!-- -Ppit; docs/mutations.md has the reasons -->
-    <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeCommand,*.NodeOptions,*.NodeConfig</pit.excludedClasses>
+    <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeWiring,*.NodeCommand,*.NodeOptions,*.NodeConfig</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.excludedTests>*ReplicatedLogTest,*ConsensusTest,*LostDiskTest</pit.excludedTests>
   </properties>

@@ -1,10 +1,11 @@
 package proglog.agent;
 
+import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongGauge;
-import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,20 +15,21 @@ import org.slf4j.LoggerFactory;
 import proglog.CommitLog;
 import proglog.Task;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.ConsensusMetrics;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
-import proglog.consensus.node.NodeChecks;
+import proglog.consensus.node.NodeWiring;
 import proglog.console.Console;
 import proglog.console.SettingView;
 import proglog.grpc.LogServer;
+import proglog.grpc.LogService;
 import proglog.grpc.Parts;
+import proglog.loadbalance.ClusterService;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.HealthMetrics;
-import proglog.observability.HealthWatch;
 import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
+import proglog.security.Action;
 import proglog.security.MutualTls;
 import proglog.security.Security;
 
@@ -35,8 +37,6 @@ import proglog.security.Security;
 public final class Agent implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(Agent.class);
-    private static final Duration HEALTH_CHECK_INTERVAL = Duration.ofMillis(200);
-    private static final Duration READY_CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(9_500);
 
     private final AgentConfig config;
@@ -92,12 +92,29 @@ public final class Agent implements AutoCloseable {
                         Security.open(
                                 config.server(), config.access().model(), config.access().policy()),
                         Security::close);
-        MutualTls peers = parts.add(MutualTls.open(config.peer()), MutualTls::close);
-        Telemetry telemetry = parts.add(Telemetry.start(config.telemetry()), Telemetry::close);
-        parts.add(RuntimeTelemetry.create(telemetry.api()), RuntimeTelemetry::close);
+        NodeWiring wiring = NodeWiring.open(parts, clients, config.peer(), config.telemetry());
+        Telemetry telemetry = wiring.telemetry();
+        Health health = wiring.health();
+        showFiles(parts, telemetry.meter(), clients, wiring.peers());
+        AdminServer admin =
+                parts.add(admin(config, clients, telemetry, health), AdminServer::close);
+        if (config.probeBind().isPresent()) {
+            parts.add(ProbePort.start(config.probeBind().get(), health), ProbePort::close);
+        }
+        Console console = console(config, settings, admin, telemetry);
+        ReplicatedNode node = wiring.join(config.node(), log -> List.of(console.service(log)));
+        parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
+        CommitLog metered = MeteredLog.over(node.log(), telemetry);
+        console.start(admin, node.network(), node.log(), metered);
+        parts.add(console, Console::close);
+        LogServer server = serve(wiring, config, node.log(), metered);
+        return new Agent(config, parts, health, node, server, admin);
+    }
+
+    private static void showFiles(Parts parts, Meter meter, Security clients, MutualTls peers) {
         parts.add(
                 FileMetrics.show(
-                        telemetry.meter(),
+                        meter,
                         Map.of(
                                 "access list", clients::hasNewestRules,
                                 "server certificate", clients.tls()::isNewest,
@@ -105,43 +122,23 @@ public final class Agent implements AutoCloseable {
                 ObservableLongGauge::close);
         parts.add(
                 FileMetrics.showExpiry(
-                        telemetry.meter(),
+                        meter,
                         Map.of("server certificate", clients.tls(), "peer certificate", peers)),
                 ObservableLongGauge::close);
-        Health health = new Health();
-        AdminServer admin =
-                parts.add(admin(config, clients, telemetry, health), AdminServer::close);
-        if (config.probeBind().isPresent()) {
-            parts.add(ProbePort.start(config.probeBind().get(), health), ProbePort::close);
-        }
+    }
 
-        Console console = console(config, settings, admin, telemetry);
-        ReplicatedNode node =
-                parts.add(
-                        ReplicatedNode.join(
-                                config.node(),
-                                peers,
-                                telemetry,
-                                log -> List.of(console.service(log))),
-                        ReplicatedNode::close);
-        ReplicatedLog log = node.log();
-        parts.add(
-                ConsensusMetrics.show(log.consensus(), telemetry.meter()), ConsensusMetrics::close);
-        NodeChecks.add(health, log.consensus(), config.node().self());
-        parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
-        CommitLog metered = MeteredLog.over(log, telemetry);
-        console.start(admin, node.network(), log, metered);
-        parts.add(console, Console::close);
-        LogServer server =
-                parts.add(
-                        ClientPort.start(config, clients, telemetry, log, metered),
-                        LogServer::close);
-        health.listen(server::serving);
-        parts.add(
-                HealthWatch.start(health, HEALTH_CHECK_INTERVAL, READY_CHECK_INTERVAL),
-                HealthWatch::close);
-        health.started();
-        return new Agent(config, parts, health, node, server, admin);
+    private static LogServer serve(
+            NodeWiring wiring, AgentConfig config, ReplicatedLog log, CommitLog metered)
+            throws IOException {
+        Map<String, List<Action>> actions = new HashMap<>(ClusterService.actions());
+        actions.putAll(BackupService.actions());
+        return wiring.serve(
+                config.rpcBind(),
+                List.of(
+                        new LogService(metered, log::nodes),
+                        new ClusterService(log),
+                        BackupService.open(log.consensus(), config.data())),
+                actions);
     }
 
     private static AdminServer admin(

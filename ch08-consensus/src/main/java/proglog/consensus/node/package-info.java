@@ -1,5 +1,5 @@
-/// Parts of a whole node: its health, its time-outs as users type them, and its last step as
-/// leader. Start with [NodeChecks].
+/// Parts of a whole node: its wiring, its health, its time-outs as users type them, and its last
+/// step as leader. Start with [NodeWiring].
 @NullMarked
 package proglog.consensus.node;
 
