@@ -15,6 +15,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import proglog.Bytes;
+import proglog.storage.DurableFiles;
 
 /// A file that appears under its name when it is complete and on the disk, so that no process reads
 /// a part of it. Immutable.
@@ -45,6 +46,7 @@ record AtomicFile(Path path, Bytes contents, String permissions) {
             Files.deleteIfExists(part); // of a command that was killed
             writeTo(part);
             Files.move(part, target, options);
+            DurableFiles.syncDirectory(target.toAbsolutePath().resolveSibling(""));
         } catch (FileSystemException failure) {
             throw new IOException("cannot write %s: %s".formatted(path, reason(failure)), failure);
         } finally {

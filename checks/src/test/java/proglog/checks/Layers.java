@@ -145,7 +145,7 @@ record Layers(String root) {
                 .and(slices().matching(root + ".examples.(*)..").should().notDependOnEachOther());
     }
 
-    // What storage tells about itself is for those who observe it; ObservedServer is what chapter
+    // Any class may observe storage, and sync a file; ObservedServer is what chapter
     // 6's Main wires, in a class of its own because a test starts it, too.
     private ArchRule onlyMainChoosesStorage() {
         return noClasses()
@@ -160,6 +160,7 @@ record Layers(String root) {
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage(below("storage"))
+                                .and(not(simpleName("DurableFiles")))
                                 .and(not(simpleName("StorageListener")))
                                 .and(not(simpleName("SegmentInfo"))));
     }
