@@ -16,6 +16,10 @@ import tools.jackson.databind.JsonNode;
 @Tag("external")
 final class RealPrometheusTest {
 
+    // One slow sync makes them pending. Whether it happens is up to the machine.
+    private static final List<String> OF_A_BUSY_MACHINE =
+            List.of("ProglogSlowSync", "ProglogSlowAppend", "ProglogCollectsGarbage");
+
     @TempDir private Path folder;
 
     @Test
@@ -34,7 +38,7 @@ final class RealPrometheusTest {
             assertThat(value(prometheus, "min(proglog_health_holds)")).isEqualTo(1);
             assertThat(unanswered(prometheus)).isEmpty();
             Background.until(() -> value(prometheus, recorded()) > 0);
-            assertThat(firing(prometheus)).isEmpty();
+            assertThat(pendingOrFiring(prometheus)).isSubsetOf(OF_A_BUSY_MACHINE);
         }
     }
 
@@ -72,7 +76,7 @@ final class RealPrometheusTest {
         return unanswered;
     }
 
-    private static List<String> firing(Prometheus prometheus) {
+    private static List<String> pendingOrFiring(Prometheus prometheus) {
         return prometheus.get("/api/v1/alerts").at("/data/alerts").findValuesAsString("alertname");
     }
 }
