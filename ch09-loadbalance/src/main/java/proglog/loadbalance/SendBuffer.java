@@ -3,7 +3,9 @@ package proglog.loadbalance;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -22,7 +24,7 @@ final class SendBuffer {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition(); // the sender thread waits for it
     private final Condition progress = lock.newCondition(); // callers wait for it
-    private final CallbackThreads callbackThreads = new CallbackThreads();
+    private final Set<Thread> inCallbacks = ConcurrentHashMap.newKeySet();
     private final BatchQueue queue; // guarded by lock, as all below
     private final SenderLogic logic;
     private final TreeSet<Long> unfinished = new TreeSet<>(); // batches whose futures are not done
@@ -114,7 +116,7 @@ final class SendBuffer {
 
     /// Waits until every send has its result; not in a callback, which would wait for itself.
     void awaitResults() throws InterruptedException {
-        if (callbackThreads.includeCurrent()) {
+        if (inCallbacks.contains(Thread.currentThread())) {
             return;
         }
         lock.lockInterruptibly();
@@ -189,9 +191,11 @@ final class SendBuffer {
 
     private void finish(ProducerBatch batch, Runnable completion) {
         change(() -> bufferedBytes -= batch.bytes()); // first, because a callback may send more
+        inCallbacks.add(Thread.currentThread());
         try {
-            callbackThreads.run(completion);
+            completion.run();
         } finally {
+            inCallbacks.remove(Thread.currentThread());
             change(() -> unfinished.remove(batch.number()));
         }
     }
