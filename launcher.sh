@@ -144,7 +144,7 @@ END
 need_java() {
     choose_java
     export JAVA_HOME
-    export PROGLOG_ACL="${PROGLOG_ACL:-$acl}" # who may do what, unless told otherwise
+    export PROGLOG_ACL="${PROGLOG_ACL:-$acl}" # the access list, unless told otherwise
     export PROGLOG_HOME="$root"
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}" # glibc has eight for each core otherwise, and a node 50 MiB more
     # JRaft handles the signal by which Java's Flight Recorder looks at threads: it would write files each time.

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>ch07-discovery</artifactId>
-  <name>Proglog 7: who is there</name>
+  <name>Proglog 7: discovery</name>
   <description>Members that find each other by gossip, over mutual TLS.</description>
 
   <properties>

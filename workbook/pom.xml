@@ -12,7 +12,7 @@
 
   <artifactId>workbook</artifactId>
   <name>Proglog workbook</name>
-  <description>./learn: starters, checks, hints and planted faults for those who work through the chapters.</description>
+  <description>./learn: starters, checks, hints and planted faults for readers of the chapters.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

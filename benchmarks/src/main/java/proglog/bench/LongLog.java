@@ -45,7 +45,7 @@ record LongLog(ClusterProvider clusters, Optional<Path> recordings) implements M
                 String.format(
                         Locale.ROOT,
                         "start of a killed node with a log of more than %.2f GiB until it takes"
-                                + " calls and knows who leads",
+                                + " calls and knows the leader",
                         scale.openBytes() / (double) (1 << 30)),
                 "s",
                 Samples.of(millis, each -> each / 1e3),

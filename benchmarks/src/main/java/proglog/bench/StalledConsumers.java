@@ -35,8 +35,8 @@ final class StalledConsumers implements Measurement {
             return List.of(
                     Figure.of(
                             "stalled-consumer",
-                            "heap and direct memory that a server holds for a consumer who asks for"
-                                    + " all it can get and stops reading",
+                            "heap and direct memory that a server holds for a consumer that asks"
+                                + " for all it can get and stops reading",
                             "MiB",
                             Samples.of(batches),
                             Threshold.atMost(4),

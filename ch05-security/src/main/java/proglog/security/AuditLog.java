@@ -16,7 +16,7 @@ final class AuditLog {
 
     private AuditLog() {}
 
-    /// `call` was denied because the client has not proved who it is.
+    /// `call` was denied because the client has not proved its identity.
     static void unauthenticated(ServerCall<?, ?> call, String reason) {
         logger.info(
                 "unauthenticated reason=\"{}\" method=\"{}\" peer={}",

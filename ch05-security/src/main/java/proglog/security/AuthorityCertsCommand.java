@@ -10,9 +10,9 @@ import picocli.CommandLine.Mixin;
         name = "authority",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes an authority, and nothing else. Keep the folder where no node runs: whoever has"
-                    + " ca-key.pem can make a certificate for any name. Nodes and clients need"
-                    + " ca.pem only."
+            "Makes an authority, and nothing else. Keep the folder where no node runs: a user who"
+                + " has ca-key.pem can make a certificate for any name. Nodes and clients need"
+                + " ca.pem only."
         },
         footerHeading = "%nExamples:%n",
         footer = "  ./proglog certs authority --dir ~/proglog-certs")

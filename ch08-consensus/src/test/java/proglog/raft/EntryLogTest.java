@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 
-/// A log in memory that knows what was not stored yet, and who votes.
+/// A log in memory that knows what was not stored yet, and the voters.
 final class EntryLogTest {
 
     private static final VoterSet FIRST = VoterSet.of("a", "b", "c");

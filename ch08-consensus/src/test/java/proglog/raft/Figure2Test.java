@@ -9,7 +9,7 @@ import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Who looks for a rule of the paper's figure 2 finds it by its words.
+/// A reader finds each rule of the paper's figure 2 by its words.
 final class Figure2Test {
 
     private static final Path SOURCES = Path.of("src/main/java/proglog/raft");

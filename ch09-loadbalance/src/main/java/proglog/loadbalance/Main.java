@@ -12,7 +12,7 @@ import proglog.grpc.LogClient;
 import proglog.grpc.Terminal;
 import proglog.security.Action;
 
-/// A node that tells its clients who the leader is, and the commands of such a client.
+/// A node that tells its clients which node leads, and the commands of such a client.
 @Command(
         name = "proglog run ch09",
         mixinStandardHelpOptions = true,

@@ -100,10 +100,10 @@ public final class Rehearsal {
     }
 
     private void run(String... words) {
-        Terminal nobody =
+        Terminal silent =
                 new Terminal(InputStream.nullInputStream(), OutputStream.nullOutputStream());
         CommandLine commands =
-                Main.commandLine(new CommandContext(environment, nobody))
+                Main.commandLine(new CommandContext(environment, silent))
                         .setOut(new PrintWriter(PrintWriter.nullWriter()));
         if (commands.execute(words) > 1) { // `status` returns 1: there is no local cluster
             throw new IllegalStateException(

@@ -61,7 +61,9 @@ final class StateBroadcasterTest {
     @Test
     void needsAPollAfterAWakeUpOrATimeout() throws InterruptedException {
         assertThat(broadcaster.addViewer()).isTrue();
-        assertThat(wanted(TimeUnit.DAYS.toMillis(1)).result()).as("who comes is served").isTrue();
+        assertThat(wanted(TimeUnit.DAYS.toMillis(1)).result())
+                .as("a new browser is served")
+                .isTrue();
         assertThat(wanted(1).result()).as("the time is over").isTrue();
         try (var making = wanted(TimeUnit.DAYS.toMillis(1))) {
             making.awaitBlocked();

@@ -7,7 +7,7 @@ import com.tngtech.archunit.lang.ArchRule;
 /// Which chapter may know which, for the tree of packages below `root`.
 record ChapterOrder(String root) {
 
-    // Only the packages named here are looked at: a benchmark may know everybody.
+    // Only the packages named here are looked at: a benchmark may use every package.
     ArchRule rule() {
         return layeredArchitecture()
                 .consideringOnlyDependenciesInLayers()

@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Ports that nobody has, as far apart as a local cluster of three wants them.
+/// Ports that no process has, as far apart as a local cluster of three wants them.
 final class FreePorts {
 
     /// How far each port is from the first: four a node, ten from node to node.
@@ -17,8 +17,8 @@ final class FreePorts {
 
     /// The first of a row in which all are free.
     ///
-    /// They lie below those that the system gives to whoever asks for any, and have as many digits:
-    /// tables stay straight.
+    /// They lie below those that the system gives to a process that asks for any, and have as many
+    /// digits: tables stay straight.
     static int firstOfARow() throws IOException {
         for (int attempt = 0; attempt < 1000; attempt++) {
             int first = 2_000 + 30 * (anyPort() % 265);

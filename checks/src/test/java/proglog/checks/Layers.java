@@ -37,7 +37,7 @@ record Layers(String root) {
         return Map.ofEntries(
                 entry("the contract stands on the JDK alone", theContractStandsOnTheJdkAlone()),
                 entry("packages have no cycles", packagesHaveNoCycles()),
-                entry("an example is known to nobody else", examplesAreLeaves()),
+                entry("an example is used by no other package", examplesAreLeaves()),
                 entry("a chapter knows only those before it", new ChapterOrder(root).rule()),
                 entry("only a chapter's Main wires storage to HTTP", onlyMainWiresStorageToHttp()),
                 entry("only a chapter's Main chooses storage", onlyMainChoosesStorage()),

@@ -17,7 +17,7 @@ import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
-/// Certificates for a cluster, made as anybody makes them: with `proglog certs`.
+/// Certificates for a cluster, made as an operator makes them: with `proglog certs`.
 record Certificates(Path directory) {
 
     /// Makes them for servers and nodes that are called so.

@@ -48,7 +48,7 @@ final class Desk {
 
     /// Puts these files in the place of all that was in `mine`; tells where that is kept now.
     ///
-    /// They are written elsewhere and moved as a whole: who interrupts this has the old or the new.
+    /// They are written elsewhere and moved as a whole: an interrupt leaves the old or the new.
     Optional<Path> replaceAll(Map<String, String> texts) {
         try {
             Path draft = fresh("draft");

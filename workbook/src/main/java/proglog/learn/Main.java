@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// `./learn`: what the commands are called, and who does them.
+/// `./learn`: what the commands are called, and the class of each.
 ///
 /// Exit codes: 0 done or green, 1 red, 2 the command cannot go on, and a line says why.
 public final class Main {

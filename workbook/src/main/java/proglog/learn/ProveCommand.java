@@ -3,7 +3,7 @@ package proglog.learn;
 import java.io.PrintStream;
 import java.util.List;
 
-/// `./learn prove 3`: that a chapter's tasks can be trusted. For those who write them.
+/// `./learn prove 3`: that a chapter's tasks can be trusted. For their authors.
 record ProveCommand(Course course, PrintStream out) {
 
     int run(List<String> chapters) {

@@ -35,7 +35,7 @@ final class ClientHistoryTest {
 
     @Test
     void aReadSeesWhatAnotherReadHasSeen() {
-        history.appended(history.beginAppend(), 0); // nobody was told
+        history.appended(history.beginAppend(), 0); // no client was told
         history.answerRead(history.beginRead(), 1);
         long later = history.beginRead();
 

@@ -125,8 +125,8 @@ final class AtomixRaft extends RaftContext {
         done.orTimeout(AtomixErrors.LIMIT_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    // The membership that Atomix could listen to. Raft alone decides who votes, and finds out who
-    // is alive by calling.
+    // The membership that Atomix could listen to. Raft alone decides which nodes vote, and calls
+    // them to find out which are alive.
     private record OnlyMember(Member member) implements ClusterMembershipService {
 
         static OnlyMember at(String raftAddress) {

@@ -15,7 +15,7 @@ import proglog.Background;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 
-/// Who votes, and who leads, can be changed while Atomix's Raft runs.
+/// The voters and the leader can be changed while Atomix's Raft runs.
 @Tag("cluster")
 final class AtomixVotersTest {
 

@@ -30,7 +30,7 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.TestCertificates;
 
-/// What a follower commits, and whom it votes for. The test plays the other nodes.
+/// What a follower commits, and how it votes. The test plays the other nodes.
 @Tag("cluster")
 final class IncomingRequestsTest {
 
@@ -59,7 +59,7 @@ final class IncomingRequestsTest {
     }
 
     // Its leader stopped, or it did, before it had stored that it has a vote: only the leader's log
-    // says so, and nobody else can be elected.
+    // says so, and no other node can be elected.
     @Test
     void votesForTheLeaderThatHasJustGivenItItsVote() throws Exception {
         TestCertificates certificates = TestCertificates.make(folder.resolve("certs"));

@@ -128,7 +128,7 @@ final class TestCluster implements AutoCloseable {
         return nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
     }
 
-    /// Has `word` applied by whoever leads, as often as that takes.
+    /// Has `word` applied by the leader, as often as that takes.
     void say(String word) throws InterruptedException {
         while (true) {
             try {

@@ -113,7 +113,8 @@ public final class LonelyConsensus<R> implements Consensus<R> {
 
     @Override
     public CompletableFuture<Void> transferLeadership(String name) {
-        return CompletableFuture.failedFuture(new LogUnavailableException("there is nobody else"));
+        return CompletableFuture.failedFuture(
+                new LogUnavailableException("there is no other node"));
     }
 
     @Override
