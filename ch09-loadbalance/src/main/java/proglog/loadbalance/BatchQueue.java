@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
@@ -166,6 +167,14 @@ final class BatchQueue {
             expired.add(waiting.removeFirst());
         }
         return expired;
+    }
+
+    /// Takes out the waiting batch whose only send has this `result`, if there is one.
+    List<ProducerBatch> withdraw(CompletableFuture<?> result) {
+        List<ProducerBatch> found =
+                waiting.stream().filter(batch -> batch.hasOnly(result)).toList();
+        waiting.removeAll(found);
+        return found;
     }
 
     /// Takes out all batches. The log may still store those in flight.

@@ -105,6 +105,12 @@ public final class Producer implements AutoCloseable {
         return send.result();
     }
 
+    /// Gives up the send with this `result`, if it waits alone in its batch. Returns whether it
+    /// did: then the send has failed.
+    boolean withdraw(CompletableFuture<?> result) {
+        return buffer.withdraw(result);
+    }
+
     /// Waits until every earlier send has its result.
     public void flush() {
         buffer.flush();

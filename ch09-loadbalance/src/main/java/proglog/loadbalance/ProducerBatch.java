@@ -3,6 +3,7 @@ package proglog.loadbalance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
@@ -54,6 +55,12 @@ final class ProducerBatch {
         sends.add(send);
         count += send.values().size();
         bytes += send.bytes();
+    }
+
+    /// Whether it has one send, and that has this `result`.
+    @SuppressWarnings("ReferenceEquality") // a send is known by its future
+    boolean hasOnly(CompletableFuture<?> result) {
+        return sends.size() == 1 && sends.getFirst().result() == result;
     }
 
     /// How much memory it takes.

@@ -54,7 +54,8 @@ public final class Proglog implements AutoCloseable {
                         attempts,
                         new Sequences(() -> random.nextLong(1, Long.MAX_VALUE)),
                         seen,
-                        this::producer);
+                        this::producer,
+                        System::nanoTime);
         this.committed = new CommittedOffsets(channel, attempts);
     }
 

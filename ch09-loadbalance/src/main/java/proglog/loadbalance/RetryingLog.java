@@ -2,6 +2,7 @@ package proglog.loadbalance;
 
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import proglog.Batch;
 import proglog.CommitLog;
@@ -20,8 +21,8 @@ import proglog.grpc.RemoteLog;
 /// The log of a cluster. Each call may go to another server. For many threads.
 ///
 /// Failed calls are repeated. This is safe for appends, too: a batch without a sequence number gets
-/// one. Threads that append at the same time share a [Producer]. Reads see what this client has
-/// seen before, also on a follower that is behind.
+/// one. A busy client's appends share a [Producer]. Reads see what this client has seen before,
+/// also on a follower that is behind.
 final class RetryingLog implements CommitLog {
 
     private final RemoteLog log;
@@ -37,12 +38,13 @@ final class RetryingLog implements CommitLog {
             Attempts attempts,
             Sequences sequences,
             SeenOffsets seen,
-            Supplier<Producer> producers) {
+            Supplier<Producer> producers,
+            LongSupplier nanoTime) {
         this.log = log;
         this.attempts = attempts;
         this.sequences = sequences;
         this.seen = seen;
-        this.shared = new SharedProducer(this::appendAlone, producers);
+        this.shared = new SharedProducer(this::appendAlone, producers, nanoTime);
     }
 
     @Override

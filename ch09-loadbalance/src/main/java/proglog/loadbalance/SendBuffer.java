@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -83,6 +84,13 @@ final class SendBuffer {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// See [Producer#withdraw].
+    boolean withdraw(CompletableFuture<?> result) {
+        List<ProducerBatch> withdrawn = change(() -> queue.withdraw(result));
+        fail(withdrawn, new LogUnavailableException("no server took it in time"));
+        return !withdrawn.isEmpty();
     }
 
     /// Waits until every earlier send has its result.
@@ -204,7 +212,9 @@ final class SendBuffer {
         lock.lock();
         try {
             T result = action.get();
-            work.signal();
+            if (isClosed || !queue.isEmpty()) { // else the sender thread has nothing to do
+                work.signal();
+            }
             progress.signalAll();
             return result;
         } finally {

@@ -1,43 +1,60 @@
 package proglog.loadbalance;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.OutcomeUnknownException;
 
-/// Sends the appends of several threads together, through one [Producer]. A thread that appends
-/// alone makes a call of its own, which is faster for it. For many threads.
+/// Sends the appends of a busy client through one [Producer]: those of several threads travel
+/// together, and a message on an open stream costs less than a call. An occasional append makes a
+/// call of its own, which leaves no stream open. For many threads.
 final class SharedProducer {
 
     /// A larger append costs little more in a call of its own, and would fill the buffer.
     private static final int MAX_BYTES = 64 * 1024;
 
+    /// A client is busy for so long after an append has succeeded.
+    private static final long BUSY_NANOS = Duration.ofMillis(10).toNanos();
+
     private final BiFunction<Batch, Deadline, OffsetRange> alone;
     private final Supplier<Producer> producers;
+    private final LongSupplier nanoTime;
     private final AtomicInteger appending = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile Optional<Producer> producer = Optional.empty(); // written under lock
+    private volatile long busyUntil; // written by any thread
 
     /// @param alone appends one batch with a call of its own
     /// @param producers starts a producer, which the client closes
-    SharedProducer(BiFunction<Batch, Deadline, OffsetRange> alone, Supplier<Producer> producers) {
+    SharedProducer(
+            BiFunction<Batch, Deadline, OffsetRange> alone,
+            Supplier<Producer> producers,
+            LongSupplier nanoTime) {
         this.alone = alone;
         this.producers = producers;
+        this.nanoTime = nanoTime;
+        this.busyUntil = nanoTime.getAsLong();
     }
 
     /// Appends `batch`, which has no sequence number.
     OffsetRange append(Batch batch, Deadline deadline) {
-        boolean isAlone = appending.getAndIncrement() == 0;
+        boolean isBusy = appending.getAndIncrement() > 0 || nanoTime.getAsLong() - busyUntil < 0;
         try {
-            return isAlone || bytes(batch) > MAX_BYTES
-                    ? alone.apply(batch, deadline)
-                    : together(batch, deadline);
+            OffsetRange offsets =
+                    isBusy && bytes(batch) <= MAX_BYTES
+                            ? together(batch, deadline)
+                            : alone.apply(batch, deadline);
+            busyUntil = nanoTime.getAsLong() + BUSY_NANOS;
+            return offsets;
         } finally {
             appending.decrementAndGet();
         }
@@ -53,6 +70,11 @@ final class SharedProducer {
             return deadline.await(sent);
         } catch (IllegalArgumentException refused) {
             return alone.apply(batch, deadline); // another thread's values may be the reason
+        } catch (OutcomeUnknownException unknown) {
+            if (!sent.isDone() && producer().withdraw(sent)) {
+                return deadline.await(sent); // has failed, and says whether it was ever sent
+            }
+            throw unknown;
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,10 +45,16 @@ final class RetryingLogTest implements CommitLogContract {
     @Override
     public CommitLog open(Path directory, InstantSource clock) {
         // A batch that the log has forgotten is repeated for so long.
-        return retrying(new InMemoryLog(clock), Duration.ofSeconds(10));
+        return retrying(new InMemoryLog(clock), Duration.ofSeconds(10), () -> 0); // always busy
     }
 
+    // A second passes between two appends, so each makes a call of its own.
     private CommitLog retrying(CommitLog log, Duration patience) {
+        AtomicLong nanos = new AtomicLong();
+        return retrying(log, patience, () -> nanos.addAndGet(1_000_000_000));
+    }
+
+    private CommitLog retrying(CommitLog log, Duration patience, LongSupplier nanoTime) {
         ServedLog server = new ServedLog(log, this::loses);
         served.add(server);
         return new RetryingLog(
@@ -63,7 +70,8 @@ final class RetryingLogTest implements CommitLogContract {
                                 ProducerConfig.defaults(),
                                 new SplittableRandom(2),
                                 new SeenOffsets(),
-                                new ClientListener() {}));
+                                new ClientListener() {}),
+                nanoTime);
     }
 
     private synchronized boolean loses() {
@@ -98,8 +106,18 @@ final class RetryingLogTest implements CommitLogContract {
     }
 
     @Test
-    void appendsWithANewIdWhenItWasForgotten(@TempDir Path directory) {
-        try (CommitLog log = open(directory)) {
+    void callsOfTheirOwnAppendOnceDespiteLostAnswers() {
+        try (CommitLog log = retrying(new InMemoryLog(), Duration.ofSeconds(10))) {
+            for (int i = 0; i < 50; i++) {
+                assertThat(log.append(Bytes.utf8("value"))).isEqualTo(i);
+            }
+        }
+        assertThat(served.getFirst().lost()).isPositive();
+    }
+
+    @Test
+    void appendsWithANewIdWhenItWasForgotten() {
+        try (CommitLog log = retrying(new InMemoryLog(), Duration.ofSeconds(10))) {
             for (int i = 0; i < 3; i++) {
                 log.append(Bytes.utf8("before"));
             }

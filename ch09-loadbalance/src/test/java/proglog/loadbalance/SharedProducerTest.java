@@ -1,12 +1,14 @@
 package proglog.loadbalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
@@ -20,12 +22,13 @@ import proglog.OutcomeUnknownException;
 import proglog.grpc.RemoteLog;
 import proglog.grpc.StagedLog;
 
-/// Threads that append at the same time share their requests.
+/// The appends of a busy client share one stream.
 final class SharedProducerTest {
 
     private final StagedLog log = new StagedLog(new InMemoryLog());
     private final ServedLog served = new ServedLog(log, () -> false);
     private final RemoteLog remote = new RemoteLog(served.channel());
+    private final AtomicLong nanos = new AtomicLong();
     private final SharedProducer shared =
             new SharedProducer(
                     remote::append,
@@ -35,7 +38,8 @@ final class SharedProducerTest {
                                     ProducerConfig.defaults().withBufferBytes(10_000),
                                     new SplittableRandom(1),
                                     new SeenOffsets(),
-                                    new ClientListener() {}));
+                                    new ClientListener() {}),
+                    nanos::get);
 
     @AfterEach
     void stop() {
@@ -77,11 +81,26 @@ final class SharedProducerTest {
     }
 
     @Test
-    void aThreadAloneMakesACallOfItsOwn() {
-        shared.append(Batch.of(Bytes.utf8("a")), Deadline.never());
-        shared.append(Batch.of(Bytes.utf8("b")), Deadline.never());
+    void onlyAnAppendRightAfterAnotherUsesTheStream() {
+        shared.append(Batch.of(Bytes.utf8("first")), Deadline.never());
+        shared.append(Batch.of(Bytes.utf8("at once")), Deadline.never());
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        shared.append(Batch.of(Bytes.utf8("later")), Deadline.never());
 
-        assertThat(log.appends()).allMatch(batch -> batch.sequence().isNone());
+        assertThat(log.appends())
+                .extracting(batch -> batch.sequence().isNone())
+                .containsExactly(true, false, true);
+    }
+
+    @Test
+    void anAppendThatNoServerTookSaysThatNothingHappened() {
+        shared.append(Batch.of(Bytes.utf8("first")), Deadline.never());
+        served.close();
+
+        Deadline soon = Deadline.after(Duration.ofMillis(50));
+        assertThatThrownBy(() -> shared.append(Batch.of(Bytes.utf8("late")), soon))
+                .isInstanceOf(LogUnavailableException.class)
+                .hasMessage("no server took it in time");
     }
 
     @Test
@@ -102,11 +121,13 @@ final class SharedProducerTest {
     }
 
     @Test
-    void waitsUntilItsDeadline() throws InterruptedException {
+    void anAppendThatWasSentMayBeStoredAndKeepsItsRoom() throws InterruptedException {
         holdFirst();
         Duration soon = Duration.ofMillis(50);
-        var sent =
-                Background.start(() -> shared.append(Batch.of(kilobytes(9)), Deadline.after(soon)));
+
+        var sent = Background.start(() -> shared.append(Batch.of(kilobytes(9)), Deadline.never()));
+        Background.until(() -> log.appends().size() == 2);
+        sent.interrupt();
         assertThat(sent.failure()).isInstanceOf(OutcomeUnknownException.class);
 
         var full =
