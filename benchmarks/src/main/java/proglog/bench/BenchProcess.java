@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import proglog.cli.ProcessControl;
 
-/// A child JVM that runs one node, with a heap of 256 MiB at most. For one thread only.
+/// A child JVM that runs one node, by default with a heap of 256 MiB at most. For one thread only.
 final class BenchProcess implements AutoCloseable {
 
     /// The JVM flags of every measured node.

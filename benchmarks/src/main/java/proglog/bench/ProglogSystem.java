@@ -21,11 +21,12 @@ final class ProglogSystem implements ComparedSystem {
 
     private static final int POLL_INTERVAL = 256; // at a clock that would cost more than a record
 
+    private static final List<String> HEAP = List.of("-Xms1G", "-Xmx1G"); // as Kafka has
     private static final SystemInfo FACTS =
             new SystemInfo(
                     NAME,
                     "these sources",
-                    "-Xmx256m and mutual TLS, as always; the client's defaults",
+                    "mutual TLS, as always; Kafka's heap of 1 GiB; the client's defaults",
                     true,
                     "the record, by 2 of 3 nodes at least");
 
@@ -41,7 +42,7 @@ final class ProglogSystem implements ComparedSystem {
 
     /// Starts the cluster in a new `directory`.
     static ProglogSystem start(Path directory) throws IOException, InterruptedException {
-        BenchCluster cluster = BenchCluster.start(directory, Main.class, List.of());
+        BenchCluster cluster = BenchCluster.start(directory, HEAP, Main.class, List.of());
         Proglog proglog = Proglog.connect(cluster.target(), cluster.client());
         return new ProglogSystem(cluster, proglog, proglog.producer());
     }
