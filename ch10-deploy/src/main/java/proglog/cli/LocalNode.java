@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import proglog.HostPort;
 
 /// A node of a local cluster: its name, files and ports. Immutable.
 ///
@@ -43,12 +44,17 @@ record LocalNode(Path cluster, int index, int port) {
         return folder().resolve("pid");
     }
 
+    /// The address of `port` on this machine.
+    static String addressOf(int port) {
+        return new HostPort(HOST, port).toString();
+    }
+
     String address() {
-        return HOST + ":" + port;
+        return addressOf(port);
     }
 
     String gossipAddress() {
-        return HOST + ":" + (port + 1);
+        return addressOf(port + 1);
     }
 
     int adminPort() {
@@ -57,7 +63,7 @@ record LocalNode(Path cluster, int index, int port) {
 
     /// The address of its console.
     String console() {
-        return "http://%s:%s".formatted(HOST, adminPort());
+        return "http://" + addressOf(adminPort());
     }
 
     /// All ports with their purposes.

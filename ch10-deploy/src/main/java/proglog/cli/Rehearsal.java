@@ -64,7 +64,7 @@ public final class Rehearsal {
         try (Agent agent = Agent.start(config(certificates))) {
             Deadline.after(TIMEOUT)
                     .poll(POLL_PERIOD, () -> agent.log().consensus().leadership().isSelf());
-            String node = LocalNode.HOST + ":" + agent.rpcAddress().getPort();
+            String node = LocalNode.addressOf(agent.rpcAddress().getPort());
             produceAndConsume(certificates, node);
             if (!onlyNode) {
                 produceAndConsume(certificates, Target.CLUSTER_SCHEME + node);
