@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import proglog.BackgroundThread;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
@@ -38,7 +39,8 @@ public final class Rejoin implements AutoCloseable {
     private final PeerNetwork network;
     private final Fence fence;
     private volatile Optional<Membership> membership = Optional.empty(); // set once, by start
-    private Optional<RejoinClient> client = Optional.empty(); // by the thread of start and close
+    private Optional<BackgroundThread> client =
+            Optional.empty(); // by the thread of start and close
 
     private Rejoin(ClusterNode self, PeerNetwork network, Fence fence) {
         this.self = self;
@@ -117,6 +119,6 @@ public final class Rejoin implements AutoCloseable {
 
     @Override
     public void close() {
-        client.ifPresent(RejoinClient::close);
+        client.ifPresent(BackgroundThread::close);
     }
 }

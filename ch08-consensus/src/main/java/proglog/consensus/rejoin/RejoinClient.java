@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
@@ -14,7 +15,7 @@ import proglog.discovery.Membership;
 
 /// Asks all members until the leader lets this node rejoin with its empty disk, and lifts its fence
 /// then. Runs on a thread of its own.
-final class RejoinClient implements AutoCloseable {
+final class RejoinClient {
 
     private static final Logger logger = LoggerFactory.getLogger(RejoinClient.class);
     private static final Duration ASK_PERIOD = Duration.ofMillis(100);
@@ -25,7 +26,6 @@ final class RejoinClient implements AutoCloseable {
     private final Membership members;
     private final PeerNetwork network;
     private final Fence fence;
-    private final Thread thread = Thread.ofVirtual().name("rejoin").unstarted(this::run);
 
     private RejoinClient(ClusterNode self, Membership members, PeerNetwork network, Fence fence) {
         this.self = self;
@@ -34,21 +34,17 @@ final class RejoinClient implements AutoCloseable {
         this.fence = fence;
     }
 
-    static RejoinClient start(
+    /// Starts the thread, which the caller closes.
+    static BackgroundThread start(
             ClusterNode self, Membership members, PeerNetwork network, Fence fence) {
-        RejoinClient client = new RejoinClient(self, members, network, fence);
-        client.thread.start();
-        return client;
+        return BackgroundThread.start(
+                "rejoin", new RejoinClient(self, members, network, fence)::run);
     }
 
-    private void run() {
-        try {
-            awaitAdmission();
-            liftFence();
-            logger.info("{} rejoined its cluster with an empty disk", self.name());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); // closed
-        }
+    private void run() throws InterruptedException {
+        awaitAdmission();
+        liftFence();
+        logger.info("{} rejoined its cluster with an empty disk", self.name());
     }
 
     private void awaitAdmission() throws InterruptedException {
@@ -92,16 +88,6 @@ final class RejoinClient implements AutoCloseable {
                 }
                 Thread.sleep(LIFT_PERIOD);
             }
-        }
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.BackgroundThread;
 import proglog.LoggedLines;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
@@ -50,7 +51,7 @@ final class RejoinClientTest {
                 LoggedLines logged = LoggedLines.of(RejoinClient.class.getName())) {
             ScriptedMembership members = membersWith(leader);
 
-            try (RejoinClient _ = RejoinClient.start(A, members, network, fence)) {
+            try (BackgroundThread _ = RejoinClient.start(A, members, network, fence)) {
                 Background.until(() -> !logged.lines().isEmpty());
                 assertThat(logged.lines())
                         .containsExactly(
@@ -79,7 +80,7 @@ final class RejoinClientTest {
         TestCertificates certificates = TestCertificates.make(folder);
         try (PeerNetwork leader = certificates.network("ours");
                 PeerNetwork network = certificates.network("ours");
-                RejoinClient _ = RejoinClient.start(A, membersWith(leader), network, fence)) {
+                BackgroundThread _ = RejoinClient.start(A, membersWith(leader), network, fence)) {
             Background.until(() -> asked.get() >= 2);
             assertThat(fence.isLifted()).isFalse();
             assertThat(fence.isDiskEmpty()).isTrue();
@@ -98,7 +99,7 @@ final class RejoinClientTest {
         TestCertificates certificates = TestCertificates.make(folder);
         try (PeerNetwork leader = certificates.network("ours");
                 PeerNetwork network = certificates.network("ours")) {
-            RejoinClient client = RejoinClient.start(A, membersWith(leader), network, fence);
+            BackgroundThread client = RejoinClient.start(A, membersWith(leader), network, fence);
             Background.until(() -> asked.get() >= 1);
 
             client.close();
