@@ -73,12 +73,15 @@ public final class NodeOptions {
     @Option(
             names = "--election-timeout",
             paramLabel = "<time>",
-            defaultValue = "${env:PROGLOG_ELECTION_TIMEOUT:-1s}",
+            defaultValue =
+                    "${env:PROGLOG_ELECTION_TIMEOUT:-"
+                            + ConsensusConfig.ELECTION_TIMEOUT_SECONDS
+                            + "s}",
             converter = TimeoutConverter.class,
             description =
                     "How long a node waits for its leader before it stands for election: 300ms, 1s,"
                             + " or a number of milliseconds. Default: ${DEFAULT-VALUE}.")
-    private Duration electionTimeout = Duration.ofSeconds(1);
+    private Duration electionTimeout = Duration.ZERO;
 
     @Option(
             names = "--segment-bytes",

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import proglog.consensus.ConsensusConfig;
 
 /// The settings of a node, from flags, the environment or a file.
 ///
@@ -74,7 +75,7 @@ public enum Setting {
     PEER_TLS_CA_FILE(SettingType.PATH, "certs/ca.pem", "CA that signs the certificates of nodes"),
     ELECTION_TIMEOUT(
             SettingType.TIMEOUT,
-            "1s",
+            ConsensusConfig.ELECTION_TIMEOUT_SECONDS + "s",
             "how long a node waits for its leader before it starts an election, from 100ms to 1m;"
                     + " 300 means 300ms"),
     SEGMENT_BYTES(SettingType.BYTES, "64MiB", "size at which the log starts a new file"),

@@ -31,6 +31,9 @@ public record ConsensusConfig(
         Duration retainAge,
         StorageListener disk) {
 
+    /// The default election time-out, also of the settings and options of a node.
+    public static final int ELECTION_TIMEOUT_SECONDS = 1;
+
     private static final Duration CENTURY = Duration.ofDays(100 * 365);
 
     private static final long MIB = 1024 * 1024;
@@ -86,7 +89,7 @@ public record ConsensusConfig(
                 self,
                 directory,
                 List.of(),
-                Duration.ofSeconds(1),
+                Duration.ofSeconds(ELECTION_TIMEOUT_SECONDS),
                 64 * MIB,
                 1024 * MIB,
                 Long.MAX_VALUE,
