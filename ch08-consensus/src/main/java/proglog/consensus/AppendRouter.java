@@ -69,6 +69,7 @@ final class AppendRouter {
         if (now.isSelf()) {
             return deadline.await(proposals.submit(batch));
         }
+        // A node that is elected names itself, but does not lead before it has caught up: retry.
         ClusterNode leader =
                 now.leader()
                         .filter(one -> !one.name().equals(config.self().name()))

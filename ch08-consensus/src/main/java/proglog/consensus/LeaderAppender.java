@@ -52,7 +52,9 @@ public final class LeaderAppender {
         this.spans = new ReplicationSpans(config.telemetry().tracer());
     }
 
-    /// Proposes `batch`, if this node leads. Completes when this node can also read the records.
+    /// Proposes `batch`, if this node leads. Completes when it is committed, and this node can read
+    /// the records or has stopped leading. Unlike [ReplicatedLog#submit], it neither routes nor
+    /// retries.
     public CompletableFuture<Acknowledged> submit(Batch batch) {
         return submit(batch, consensus.leadership().term());
     }

@@ -25,8 +25,8 @@ import proglog.security.Security;
 import proglog.security.SecurityOptions;
 import proglog.security.TlsFiles;
 
-/// A command that starts a node of a cluster: this chapter's `Main`, and those of later chapters,
-/// whose nodes offer more services.
+/// A command that starts a node of a cluster: the `Main` of this chapter, and that of chapter 9,
+/// whose node offers one more service. Chapter 10 starts its nodes from settings instead.
 public abstract class NodeCommand extends ServerCommand {
 
     @Mixin private NodeOptions node = new NodeOptions();

@@ -45,7 +45,7 @@ public interface Consensus<R> extends AutoCloseable {
     /// Waits until a leader is known. Fails with [proglog.LogUnavailableException] after `timeout`.
     ClusterNode awaitLeader(Duration timeout);
 
-    /// The voters, by name.
+    /// The voters, sorted by name.
     List<ClusterNode> nodes();
 
     /// Whether `node` has a vote at its address, by a committed entry.

@@ -23,8 +23,9 @@ public interface StateMachine<R> {
     /// Replaces the state by one that [#snapshot] has written.
     void restore(InputStream source) throws IOException;
 
-    /// What `command` adds. The engine stores it with the command, so that records can be found in
-    /// its log. Must depend only on the command. Any thread may call it.
+    /// The number of records in `command`, and their time. The engine stores them with the command,
+    /// so that records can be found in its log. Must depend only on the command. Any thread may
+    /// call it.
     default Measure measure(Bytes command) {
         return Measure.NOTHING;
     }
