@@ -127,7 +127,8 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
                         .filter(each ->
                                 isForUsers(each) && !OF_EVERY_OBJECT.contains(each.getName()))
                         .map(each ->
-                                (isOpen && isAbstract(each) ? ABSTRACT : "") + signature(each));
+                                (isOpen && isLeftToUsers(each, type) ? ABSTRACT : "")
+                                        + signature(each));
         Stream<String> constructors =
                 type.getConstructors().stream()
                         .filter(PublicApi::isForUsers)
@@ -147,6 +148,16 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
         return (modifiers.contains(JavaModifier.PUBLIC)
                         || modifiers.contains(JavaModifier.PROTECTED))
                 && !modifiers.contains(JavaModifier.SYNTHETIC);
+    }
+
+    // A class may implement a method of its interface itself.
+    private static boolean isLeftToUsers(JavaCodeUnit method, JavaClass type) {
+        return isAbstract(method)
+                && type.getAllMethods().stream()
+                        .filter(each -> !each.getOwner().isInterface() && !isAbstract(each))
+                        .noneMatch(each ->
+                                method.getOwner().isInterface()
+                                        && signature(each).equals(signature(method)));
     }
 
     private static boolean isAbstract(JavaCodeUnit method) {
