@@ -36,7 +36,7 @@ final class StalledConsumers implements Measurement {
                     Figure.of(
                             "stalled-consumer",
                             "heap and direct memory that a server holds for a consumer that asks"
-                                + " for all it can get and stops reading",
+                                    + " for all it can get and stops reading",
                             "MiB",
                             Samples.of(batches),
                             Threshold.atMost(4),

@@ -16,7 +16,7 @@ import proglog.OffsetRange;
         mixinStandardHelpOptions = true,
         description =
                 "Prints the records of a log, a line each. With a cluster's address it reads from"
-                    + " the followers, and switches to another node when one fails.",
+                        + " the followers, and switches to another node when one fails.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all requested records are printed",

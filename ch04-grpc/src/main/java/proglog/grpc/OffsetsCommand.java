@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Prints the readable offsets: [first, next). With a cluster's address they include"
-                    + " every record acknowledged before the call.",
+                        + " every record acknowledged before the call.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:printed",

@@ -11,8 +11,8 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         description = {
             "Makes an authority, and nothing else. Keep the folder where no node runs: a user who"
-                + " has ca-key.pem can make a certificate for any name. Nodes and clients need"
-                + " ca.pem only."
+                    + " has ca-key.pem can make a certificate for any name. Nodes and clients need"
+                    + " ca.pem only."
         },
         footerHeading = "%nExamples:%n",
         footer = "  ./proglog certs authority --dir ~/proglog-certs")
