@@ -3,6 +3,7 @@ package proglog.storage;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.OpenOption;
@@ -54,8 +55,8 @@ final class LostWrites {
                 for (long at = from; at < size; at += BLOCK_BYTES) {
                     int count = (int) Math.min(BLOCK_BYTES, size - at);
                     cached.read(expected, 0, count, at);
-                    read(direct, found, at, count);
-                    if (!found.equals(ByteBuffer.wrap(expected, 0, count))) {
+                    if (!read(direct, found, at, count)
+                            || !found.equals(ByteBuffer.wrap(expected, 0, count))) {
                         return false;
                     }
                 }
@@ -78,14 +79,24 @@ final class LostWrites {
         }
     }
 
-    private static void read(FileChannel direct, ByteBuffer block, long at, int count)
-            throws IOException {
+    /// Returns false if the disk cannot be read there. On Linux 7.3, ext4 fails a direct read of
+    /// blocks whose write has failed.
+    private static boolean read(FileChannel direct, ByteBuffer block, long at, int count)
+            throws ClosedChannelException {
         block.clear();
-        int read = 0;
-        while (read >= 0 && block.position() < count) {
-            read = direct.read(block, at + block.position());
+        try {
+            int read = 0;
+            while (read >= 0 && block.position() < count) {
+                read = direct.read(block, at + block.position());
+            }
+        } catch (ClosedChannelException interrupted) {
+            throw interrupted;
+        } catch (IOException unreadable) {
+            logger.debug("a direct read at position {} failed", at, unreadable);
+            return false;
         }
         block.flip();
+        return true;
     }
 
     /// Copies `file` to a new file, durably, which takes its name.
