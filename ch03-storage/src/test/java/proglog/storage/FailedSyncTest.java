@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class FailedSyncTest {
     private final List<Bytes> acknowledged = new ArrayList<>();
 
     /// On an ext4 whose device fails for a while, and which is then mounted again.
+    @Tag("external")
     @ParameterizedTest
     @CsvSource({"EVERY_APPEND, 67108864", "EVERY_APPEND, 300000", "ROLL, 1000000"})
     void losesNothingThatIsAcknowledgedAfterTheDiskIsBack(SyncPolicy sync, long storeBytes)
