@@ -191,7 +191,7 @@ run_command() {
     [ -z "$cache" ] || export PROGLOG_CACHE="$cache" # for the nodes that it starts
     quick=
     case $1 in
-        produce | consume | serve) ;;
+        produce | consume | backup | serve) ;; # only the better compiler uses the processor's AES
         *) quick=-XX:TieredStopAtLevel=1 ;; # over before the better compiler would pay
     esac
     exec "$JAVA_HOME/bin/java" "@$flags" ${quick:+"$quick"} \

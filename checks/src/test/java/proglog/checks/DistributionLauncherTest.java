@@ -76,6 +76,14 @@ final class DistributionLauncherTest {
     }
 
     @Test
+    void keepsTheOptimisingCompilerForACommandThatMovesRecords() throws Exception {
+        Map<String, String> environment = Map.of("JAVA_HOME", java.toString());
+
+        assertThat(proglog(environment, "status")).contains("<-XX:TieredStopAtLevel=1>");
+        assertThat(proglog(environment, "backup")).doesNotContain("<-XX:TieredStopAtLevel=1>");
+    }
+
+    @Test
     void startsFromACacheThatItMadeOnce() throws Exception {
         ToolFolder.program(
                 java.resolve("bin/java"),
