@@ -59,6 +59,9 @@ final class PendingOffsets {
                 isOver = true;
                 failure = Optional.of(worse(failure, failed));
             }
+            if (waiting.isEmpty()) {
+                printer.flush(); // the next line may not come for hours
+            }
             next = isOver ? Optional.ofNullable(waiting.poll()).orElse(end) : waiting.take();
         }
         if (failure.isPresent()) {

@@ -2,6 +2,7 @@ package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -67,7 +68,9 @@ final class LogClientTest {
         PipedOutputStream keyboard = new PipedOutputStream();
         PipedInputStream screen = new PipedInputStream();
         Terminal terminal =
-                new Terminal(new PipedInputStream(keyboard), new PipedOutputStream(screen));
+                new Terminal(
+                        new PipedInputStream(keyboard),
+                        new BufferedOutputStream(new PipedOutputStream(screen)));
         Thread command = Thread.ofVirtual().start(() -> run(terminal, "produce"));
 
         keyboard.write("a\n".getBytes(StandardCharsets.US_ASCII));
