@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,15 +38,29 @@ final class ReadmeCommandsTest {
     // A launcher works in its own folder, and compares the ages of files there.
     private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml");
     private static final Set<String> LEFT_OUT = Set.of(".git", "data", "target", FLAGS);
-    private static final Path LEARN = Path.of("target", "learn"); // the workbook, compiled
+    // Made once, for all pages: the compiled workbook, and the cache for quick starts.
+    private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
 
-    // The first `./learn` compiles it; the pages share that.
+    @TempDir private static Path shared;
+
+    // The first `./learn` makes the one, the first `./proglog up` the other.
     @BeforeAll
-    static void compileTheWorkbook(@TempDir Path folder) throws IOException, InterruptedException {
-        Map<String, String> environment = Map.of("JAVA_HOME", System.getProperty("java.home"));
-        String learn = Repository.enclosing().root().resolve("learn").toString();
-        Outcome outcome = Outcome.of(folder, environment, List.of(learn, "help"));
-        assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
+    static void makeWhatThePagesShare() throws IOException, InterruptedException {
+        mirror(Repository.enclosing().root(), shared);
+        Map<String, String> environment =
+                new HashMap<>(environment(shared, FreePorts.firstOfARow()));
+        environment.put("CI", "");
+        try {
+            Outcome outcome =
+                    Outcome.of(
+                            shared,
+                            environment,
+                            List.of("sh", "-c", "./learn help && ./proglog up 1"));
+            assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
+        } finally {
+            endCluster(shared);
+        }
+        assertThat(SHARED).allSatisfy(name -> assertThat(shared.resolve(name)).exists());
     }
 
     @TestFactory
@@ -109,18 +124,11 @@ final class ReadmeCommandsTest {
 
     private static void run(MarkdownFile page, Repository repository, Path folder, int firstPort)
             throws IOException, InterruptedException {
-        Files.createDirectories(folder);
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(repository.root())) {
-            for (Path entry : entries) {
-                String name = entry.getFileName().toString();
-                if (COPIED.contains(name)) {
-                    Files.copy(entry, folder.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-                } else if (!LEFT_OUT.contains(name)) {
-                    Files.createSymbolicLink(folder.resolve(name), entry);
-                }
-            }
+        mirror(repository.root(), folder);
+        Files.createDirectory(folder.resolve("target"));
+        for (String name : SHARED) {
+            Files.createSymbolicLink(folder.resolve(name), shared.resolve(name));
         }
-        startQuickly(repository.root(), folder);
         try {
             String difference = difference(page, folder, firstPort);
             if (!difference.isEmpty()) {
@@ -131,13 +139,24 @@ final class ReadmeCommandsTest {
         }
     }
 
-    // What a page starts lives for seconds: the better compiler and collector would not pay.
-    private static void startQuickly(Path root, Path folder) throws IOException {
-        Path flags = folder.resolve(FLAGS);
+    // Makes `folder` look like the repository.
+    private static void mirror(Path root, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
+            for (Path entry : entries) {
+                String name = entry.getFileName().toString();
+                if (COPIED.contains(name)) {
+                    Files.copy(entry, folder.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+                } else if (!LEFT_OUT.contains(name)) {
+                    Files.createSymbolicLink(folder.resolve(name), entry);
+                }
+            }
+        }
+        // What a page starts lives for seconds: the better compiler and collector would not pay.
         String quick = Files.readString(root.resolve(FLAGS)).replace("UseG1GC", "UseSerialGC");
-        Files.writeString(flags, quick + "-XX:TieredStopAtLevel=1\n");
-        Files.createDirectories(folder.resolve(LEARN).getParent());
-        Files.createSymbolicLink(folder.resolve(LEARN), root.resolve(LEARN));
+        Path flags = Files.writeString(folder.resolve(FLAGS), quick + "-XX:TieredStopAtLevel=1\n");
+        // A cache that is older than the flags is not used.
+        Files.setLastModifiedTime(flags, Files.getLastModifiedTime(root.resolve(FLAGS)));
     }
 
     // Its nodes outlive the command that started them.
@@ -155,21 +174,17 @@ final class ReadmeCommandsTest {
     private static String difference(MarkdownFile page, Path folder, int firstPort)
             throws IOException {
         Map<String, Integer> ports = ports(firstPort);
-        Map<String, String> environment =
-                Map.of(
-                        // The cache for quick starts would take longer than it saves here.
-                        "CI", "true",
-                        "PROGLOG_CLUSTER_DIR", folder.resolve(CLUSTER).toString(),
-                        "PROGLOG_LEARN", folder.resolve("learner").toString(),
-                        "PROGLOG_PORT", port("8400", ports),
-                        "PROGLOG_GOSSIP_PORT", port("8401", ports),
-                        "PROGLOG_RAFT_PORT", port("8402", ports),
-                        "PROGLOG_ADMIN_PORT", port("8403", ports),
-                        "JAVA_HOME", System.getProperty("java.home"));
-        try (BashSession bash = BashSession.start(folder, environment)) {
+        try (BashSession bash = BashSession.start(folder, environment(folder, firstPort))) {
             for (Step said : Step.of(page)) {
                 Step step = said.onPorts(ports);
+                long begin = System.nanoTime();
                 String difference = step.difference(page, bash.run(step));
+                System.out.printf(
+                        Locale.ROOT,
+                        "%6d ms  %s: %s%n",
+                        (System.nanoTime() - begin) / 1_000_000,
+                        folder.getFileName(),
+                        said.command().lines().findFirst().orElse(""));
                 if (!difference.isEmpty()) {
                     return difference;
                 }
@@ -179,6 +194,19 @@ final class ReadmeCommandsTest {
             return "interrupted";
         }
         return "";
+    }
+
+    private static Map<String, String> environment(Path folder, int firstPort) {
+        Map<String, Integer> ports = ports(firstPort);
+        return Map.of(
+                "CI", "true", // a page makes no cache of its own
+                "PROGLOG_CLUSTER_DIR", folder.resolve(CLUSTER).toString(),
+                "PROGLOG_LEARN", folder.resolve("learner").toString(),
+                "PROGLOG_PORT", port("8400", ports),
+                "PROGLOG_GOSSIP_PORT", port("8401", ports),
+                "PROGLOG_RAFT_PORT", port("8402", ports),
+                "PROGLOG_ADMIN_PORT", port("8403", ports),
+                "JAVA_HOME", System.getProperty("java.home"));
     }
 
     // Those of three nodes: as far apart as those that are printed, since `./proglog up` counts.
