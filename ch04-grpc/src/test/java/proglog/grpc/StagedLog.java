@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import proglog.Batch;
 import proglog.CommitLog;
@@ -26,6 +27,7 @@ public final class StagedLog implements CommitLog {
     private final AtomicInteger cursors = new AtomicInteger();
     private final AtomicInteger steps = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicReference<Runnable> afterOffsets = new AtomicReference<>(() -> {});
     private volatile CountDownLatch gate = new CountDownLatch(0); // written by the test
     private volatile Function<Batch, Optional<RuntimeException>> failures = _ -> Optional.empty();
 
@@ -47,6 +49,11 @@ public final class StagedLog implements CommitLog {
     /// From now on `failures` decides which appends fail; those store nothing.
     public void fail(Function<Batch, Optional<RuntimeException>> failures) {
         this.failures = failures;
+    }
+
+    /// The next call of [#offsets] runs `action` when it has its answer, before it returns.
+    public void afterNextOffsets(Runnable action) {
+        afterOffsets.set(action);
     }
 
     /// All batches it was asked to append, also those that failed.
@@ -92,7 +99,9 @@ public final class StagedLog implements CommitLog {
 
     @Override
     public OffsetRange offsets() {
-        return log.offsets();
+        OffsetRange offsets = log.offsets();
+        afterOffsets.getAndSet(() -> {}).run();
+        return offsets;
     }
 
     @Override

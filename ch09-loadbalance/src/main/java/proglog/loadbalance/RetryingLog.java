@@ -106,25 +106,28 @@ final class RetryingLog implements CommitLog {
 
     @Override
     public LogRecord read(long offset, Consistency consistency, Deadline deadline) {
-        boolean isSeen = consistency instanceof Consistency.Local && offset < seen.next();
+        long seenBefore = seen.next();
+        boolean isSeen = consistency instanceof Consistency.Local && offset < seenBefore;
         Consistency fresh = isSeen ? Consistency.atLeast(offset) : consistency;
         try {
             LogRecord record = attempts.make(deadline, until -> log.read(offset, fresh, until));
             seen.add(offset + 1);
             return record;
         } catch (OffsetOutOfRangeException outside) {
-            throw new OffsetOutOfRangeException(offset, withSeen(outside.range()));
+            throw new OffsetOutOfRangeException(offset, withSeen(outside.range(), seenBefore));
         }
     }
 
     @Override
     public OffsetRange offsets() {
-        return withSeen(attempts.make(Deadline.never(), until -> log.offsets()));
+        long seenBefore = seen.next();
+        return withSeen(attempts.make(Deadline.never(), until -> log.offsets()), seenBefore);
     }
 
-    private OffsetRange withSeen(OffsetRange found) {
+    // What other threads saw during the call is left out: it may be a part of a later batch.
+    private OffsetRange withSeen(OffsetRange found, long seenBefore) {
         seen.add(found.next());
-        return new OffsetRange(found.first(), seen.next());
+        return new OffsetRange(found.first(), Math.max(found.next(), seenBefore));
     }
 
     /// The answer of one server, which may be behind.

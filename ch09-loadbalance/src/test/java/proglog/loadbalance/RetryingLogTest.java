@@ -116,6 +116,20 @@ final class RetryingLogTest implements CommitLogContract {
     }
 
     @Test
+    void offsetsEndWithABatchAlthoughAnotherThreadReadsMeanwhile() {
+        CommitLog stored = new InMemoryLog();
+        StagedLog staged = new StagedLog(stored);
+        try (CommitLog log = retrying(staged, Duration.ofSeconds(10))) {
+            staged.afterNextOffsets(() -> {
+                stored.append(List.of(Bytes.utf8("a"), Bytes.utf8("b")));
+                var _ = log.read(0);
+            });
+
+            assertThat(log.offsets().next()).isIn(0L, 2L);
+        }
+    }
+
+    @Test
     void appendsWithANewIdWhenItWasForgotten() {
         try (CommitLog log = retrying(new InMemoryLog(), Duration.ofSeconds(10))) {
             for (int i = 0; i < 3; i++) {
