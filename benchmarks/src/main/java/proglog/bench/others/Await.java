@@ -55,6 +55,10 @@ public final class Await {
                 throw new InterruptedException();
             }
         } while (System.nanoTime() - end < 0);
-        throw new IOException("no %s after %s: %s".formatted(what, timeout, last), last);
+        throw new IOException(
+                "waited %s s in vain for: %s%s"
+                        .formatted(
+                                timeout.toSeconds(), what, last == null ? "" : " (" + last + ")"),
+                last);
     }
 }
