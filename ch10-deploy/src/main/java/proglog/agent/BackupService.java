@@ -79,12 +79,18 @@ final class BackupService extends AgentImplBase {
             await(consensus.barrier());
             await(consensus.snapshot());
             Path folder = Files.createTempDirectory(directory, FOLDER);
+            List<String> names;
             try {
-                send(folder, new NodeFiles(directory).linkSnapshot(folder), responses);
-                responses.complete();
+                names = new NodeFiles(directory).linkSnapshot(folder);
+                send(folder, names, responses);
             } finally {
                 DurableFiles.deleteDirectory(folder);
             }
+            responses.send(
+                    BackupResponse.newBuilder()
+                            .setEnd(BackupEnds.newBuilder().setFiles(names.size()))
+                            .build());
+            responses.complete();
         } catch (CommitLogException failure) {
             responses.fail(Status.UNAVAILABLE.withDescription(failure.getMessage()));
         } catch (IOException failure) {
@@ -120,10 +126,6 @@ final class BackupService extends AgentImplBase {
                 }
             }
         }
-        responses.send(
-                BackupResponse.newBuilder()
-                        .setEnd(BackupEnds.newBuilder().setFiles(names.size()))
-                        .build());
     }
 
     private static void await(CompletableFuture<?> step)
