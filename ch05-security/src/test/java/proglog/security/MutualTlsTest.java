@@ -86,7 +86,9 @@ final class MutualTlsTest {
     @Test
     void refusesAKeyThatDoesNotFitItsCertificate() throws NoSuchAlgorithmException {
         PrivateKey ec = ours.identity("other", Role.SERVER, Pki.NOW).key();
-        PrivateKey rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(1024); // the search for larger primes takes seconds, or a minute
+        PrivateKey rsa = generator.generateKeyPair().getPrivate();
         for (PrivateKey other : List.of(ec, rsa)) {
             Pki.write(files.key(), PemFile.textOf(other));
 
