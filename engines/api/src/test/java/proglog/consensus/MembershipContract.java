@@ -64,13 +64,13 @@ public interface MembershipContract extends TestCluster.Engines {
             String name = cluster.follower().node().name();
             cluster.stop(name);
             ClusterNode moved = cluster.place(name);
-            TestNode leader = cluster.leader();
             cluster.start(name);
 
-            get(leader.consensus().addVoter(moved));
+            // The leader has one follower now, and steps down if that is slow once.
+            cluster.askLeader(leader -> leader.consensus().addVoter(moved));
             cluster.append("after");
 
-            assertThat(leader.consensus().nodes()).hasSize(3).contains(moved);
+            assertThat(cluster.leader().consensus().nodes()).hasSize(3).contains(moved);
             assertThat(cluster.agreeOn("after")).containsExactly("before", "after");
         }
     }
