@@ -83,6 +83,8 @@
     <!-- Tests tagged so are left out; -Pslow runs them too. -->
     <tests.excluded>slow</tests.excluded>
     <tests.timeout>120 s</tests.timeout>
+    <!-- A module with a test.flags of its own names it here. -->
+    <tests.flags/>
 
     <!-- What -Ppit mutates, with which tests; docs/mutations.md says why not with all. A chapter has its own two lists. -->
     <pit.classes>proglog.*</pit.classes>
@@ -660,7 +662,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- @{argLine} is filled late by jacoco -->
-            <argLine>@{argLine} "@${maven.multiModuleProjectDirectory}/test.flags"</argLine>
+            <argLine>@{argLine} "@${maven.multiModuleProjectDirectory}/test.flags" ${tests.flags}</argLine>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <properties>

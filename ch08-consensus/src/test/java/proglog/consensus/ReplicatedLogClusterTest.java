@@ -286,8 +286,8 @@ final class ReplicatedLogClusterTest {
 
     @Test
     void acceptsTheLargestValueAndManySmallOnes() {
-        // Heartbeats wait behind the value while it is encrypted. That takes seconds here: the
-        // compiler of the tests' JVM does not use the processor's instructions for AES.
+        // Heartbeats wait behind the value while it is encrypted. That takes seconds until the
+        // cipher is compiled: see this chapter's test.flags.
         LogCluster cluster = start(Duration.ofSeconds(4), "a");
         cluster.join("b");
         Bytes largest = Bytes.wrap(new byte[16 * 1024 * 1024]);

@@ -37,6 +37,14 @@ record Module(Path root, String path) {
                 .group(1);
     }
 
+    /// The files with the flags of its tests' JVMs: the root's, then its own if it has one.
+    List<Path> flags() {
+        return Stream.of(root, folder())
+                .map(folder -> folder.resolve("test.flags"))
+                .filter(Files::exists)
+                .toList();
+    }
+
     private static String read(Path file) {
         try {
             return Files.readString(file);

@@ -39,22 +39,22 @@ final class WorkerProcess implements AutoCloseable {
     static WorkerProcess start(Module module, Selection selection, boolean withSlow, int number)
             throws IOException {
         Path root = module.root();
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + root.resolve("test.flags"),
-                                "-Dtests.jvm=" + number,
-                                "-Djunit.jupiter.execution.timeout.testable.method.default="
-                                        + module.timeout(),
-                                "-cp",
-                                ClassPath.built(module.folder())
-                                        .and(ClassPath.built(root.resolve("workbook")))
-                                        .toString(),
-                                TestWorker.class.getName(),
-                                selection.name(),
-                                String.valueOf(withSlow),
-                                printed(module).toString()));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        module.flags().forEach(file -> command.add("@" + file));
+        command.addAll(
+                List.of(
+                        "-Dtests.jvm=" + number,
+                        "-Djunit.jupiter.execution.timeout.testable.method.default="
+                                + module.timeout(),
+                        "-cp",
+                        ClassPath.built(module.folder())
+                                .and(ClassPath.built(root.resolve("workbook")))
+                                .toString(),
+                        TestWorker.class.getName(),
+                        selection.name(),
+                        String.valueOf(withSlow),
+                        printed(module).toString()));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(module.folder().toFile())
