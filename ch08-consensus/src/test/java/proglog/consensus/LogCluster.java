@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import proglog.Background;
 import proglog.Batch;
@@ -111,18 +109,13 @@ final class LogCluster implements AutoCloseable {
     /// Starts this node, and adds it to the voters.
     LogNode join(String name) {
         LogNode node = start(name);
-        changing(leader -> leader.consensus().addVoter(node.node()));
+        LeaderCalls.repeat(() -> leader().consensus().addVoter(node.node()));
         return node;
     }
 
     /// Removes this node from the voters. It keeps running.
     void dismiss(String name) {
-        changing(leader -> leader.consensus().removeVoter(name));
-    }
-
-    private void changing(Function<LogNode, CompletableFuture<Void>> change) {
-        Background.until(
-                () -> change.apply(leader()).handle((_, failure) -> failure == null).join());
+        LeaderCalls.repeat(() -> leader().consensus().removeVoter(name));
     }
 
     /// Stops this node without a word to the others.

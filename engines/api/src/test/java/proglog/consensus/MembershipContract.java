@@ -61,15 +61,19 @@ public interface MembershipContract extends TestCluster.Engines {
     default void updatesTheAddressOfAMovedVoter(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
             cluster.append("before");
+            long term = cluster.leader().consensus().leadership().term();
             String name = cluster.follower().node().name();
             cluster.stop(name);
             ClusterNode moved = cluster.place(name);
             cluster.start(name);
 
             // The leader has one follower now, and steps down if that is slow once.
-            cluster.askLeader(leader -> leader.consensus().addVoter(moved));
+            int failures = LeaderCalls.repeat(() -> cluster.leader().consensus().addVoter(moved));
             cluster.append("after");
 
+            if (cluster.leader().consensus().leadership().term() == term) {
+                assertThat(failures).isZero();
+            }
             assertThat(cluster.leader().consensus().nodes()).hasSize(3).contains(moved);
             assertThat(cluster.agreeOn("after")).containsExactly("before", "after");
         }

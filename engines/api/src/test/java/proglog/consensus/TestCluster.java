@@ -13,8 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import proglog.Background;
 import proglog.FreePorts;
@@ -176,13 +174,7 @@ public final class TestCluster implements AutoCloseable {
 
     /// Proposes the text until it is acknowledged, perhaps more than once.
     public void append(String text) {
-        askLeader(leader -> leader.propose(text));
-    }
-
-    /// Asks the node that leads, again and again until its answer is no failure.
-    void askLeader(Function<TestNode, CompletableFuture<?>> request) {
-        Background.until(
-                () -> request.apply(leader()).handle((_, failure) -> failure == null).join());
+        LeaderCalls.repeat(() -> leader().propose(text));
     }
 
     /// Waits until all running nodes have applied the same texts, the last of them `text`.

@@ -33,8 +33,8 @@ final class AtomixVotersTest {
             List<List<ClusterNode>> seen = new CopyOnWriteArrayList<>();
             follower.watchNodes(() -> seen.add(follower.nodes()));
 
-            cluster.leader().consensus().addVoter(fourth).get(30, SECONDS);
-            cluster.leader().consensus().addVoter(fourth).get(30, SECONDS);
+            cluster.addVoter(fourth);
+            cluster.addVoter(fourth);
 
             Background.until(() -> seen.getLast().contains(fourth));
 
@@ -43,8 +43,8 @@ final class AtomixVotersTest {
                     .extracting(ClusterNode::name)
                     .containsExactly("a", "b", "c", "d");
             String gone = cluster.follower().node().name();
-            cluster.leader().consensus().removeVoter(gone).get(30, SECONDS);
-            cluster.leader().consensus().removeVoter(gone).get(30, SECONDS);
+            cluster.removeVoter(gone);
+            cluster.removeVoter(gone);
             cluster.stop(gone);
             assertThat(cluster.leader().consensus().nodes())
                     .extracting(ClusterNode::name)
@@ -135,7 +135,7 @@ final class AtomixVotersTest {
             ClusterNode moved = TestCluster.node(name);
             cluster.startNew(moved);
 
-            cluster.leader().consensus().addVoter(moved).get(30, SECONDS);
+            cluster.addVoter(moved);
 
             cluster.say("two");
             assertThat(cluster.agreed(2)).containsExactly("one", "two");

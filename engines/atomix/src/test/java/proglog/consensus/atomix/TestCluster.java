@@ -18,6 +18,7 @@ import proglog.CommitLogException;
 import proglog.FreePorts;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.LeaderCalls;
 import proglog.consensus.TestCertificates;
 
 /// Nodes in one process, with real sockets and files. For one thread.
@@ -142,6 +143,16 @@ final class TestCluster implements AutoCloseable {
                 throw new AssertionError(e);
             }
         }
+    }
+
+    /// Gives `node` a vote, whichever node leads.
+    void addVoter(ClusterNode node) {
+        LeaderCalls.repeat(() -> leader().consensus().addVoter(node));
+    }
+
+    /// Removes the voter `name`, whichever node leads.
+    void removeVoter(String name) {
+        LeaderCalls.repeat(() -> leader().consensus().removeVoter(name));
     }
 
     /// Waits until all nodes have `count` words, and returns them.
