@@ -184,6 +184,10 @@ final class VoterChanges {
                 last = match;
                 moved = System.nanoTime();
             }
+            if (raft.getRole() != RaftServer.Role.LEADER) {
+                throw new LogUnavailableException(
+                        "this node stopped leading before %s had caught up".formatted(node.name()));
+            }
             if (!isFollowed || System.nanoTime() - moved > GIVE_UP_NANOS) {
                 throw new LogUnavailableException(
                         "%s has not caught up: it is at %s of %s"
