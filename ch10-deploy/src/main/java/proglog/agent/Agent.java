@@ -4,6 +4,7 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLog;
+import proglog.HostPort;
 import proglog.Task;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ReplicatedLog;
@@ -87,6 +89,7 @@ public final class Agent implements AutoCloseable {
     private static Agent start(AgentConfig config, List<SettingView> settings, Parts parts)
             throws IOException {
         new DataDirectory(config.data()).prepare();
+        checkFree(config.rpcBind());
         Security clients =
                 parts.add(
                         Security.open(
@@ -109,6 +112,16 @@ public final class Agent implements AutoCloseable {
         parts.add(console, Console::close);
         LogServer server = serve(wiring, config, node.log(), metered);
         return new Agent(config, parts, health, node, server, admin);
+    }
+
+    // A node opens the port for clients last. Without this check it would join the cluster, perhaps
+    // win an election, and only then find that it cannot run.
+    private static void checkFree(InetSocketAddress address) throws IOException {
+        try (ServerSocketChannel probe = ServerSocketChannel.open()) {
+            probe.bind(address);
+        } catch (IOException failure) {
+            throw new IOException("cannot listen on " + HostPort.of(address), failure);
+        }
     }
 
     private static void showFiles(Parts parts, Meter meter, Security clients, MutualTls peers) {

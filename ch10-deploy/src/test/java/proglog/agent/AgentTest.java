@@ -107,6 +107,18 @@ final class AgentTest {
     }
 
     @Test
+    void doesNotJoinWhenThePortForClientsIsTaken() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            Map<Setting, String> settings = agents.settings("a");
+            settings.put(Setting.RPC_PORT, Integer.toString(taken.getLocalPort()));
+
+            assertThatThrownBy(() -> agents.start("a")).isInstanceOf(IOException.class);
+
+            assertThat(Path.of(settings.get(Setting.DATA_DIR))).isEmptyDirectory();
+        }
+    }
+
+    @Test
     void doesNotStartWithoutItsCertificate() {
         Path missing = folder.resolve("missing.pem");
         agents.settings("a").put(Setting.PEER_TLS_CERT_FILE, missing.toString());
