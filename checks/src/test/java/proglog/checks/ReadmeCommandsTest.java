@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,11 +30,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("longest")
 final class ReadmeCommandsTest {
 
-    private static final String CLUSTER = "cluster"; // where a page keeps one
-    private static final String FLAGS = "jvm.flags";
-    // A launcher works in its own folder, and compares the ages of files there.
-    private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml");
-    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "target", FLAGS);
     // Made once, for all pages: the compiled workbook, and the cache for quick starts.
     private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
 
@@ -46,9 +38,9 @@ final class ReadmeCommandsTest {
     // The first `./learn` makes the one, the first `./proglog up` the other.
     @BeforeAll
     static void makeWhatThePagesShare() throws IOException, InterruptedException {
-        mirror(Repository.enclosing().root(), shared);
+        PageFolder.mirror(Repository.enclosing().root(), shared);
         Map<String, String> environment =
-                new HashMap<>(environment(shared, FreePorts.firstOfARow()));
+                new HashMap<>(PageFolder.environment(shared, FreePorts.firstOfARow()));
         environment.put("CI", "");
         try {
             Outcome outcome =
@@ -58,7 +50,7 @@ final class ReadmeCommandsTest {
                             List.of("sh", "-c", "./learn help && ./proglog up 1"));
             assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
         } finally {
-            endCluster(shared);
+            PageFolder.endCluster(shared);
         }
         assertThat(SHARED).allSatisfy(name -> assertThat(shared.resolve(name)).exists());
     }
@@ -124,7 +116,7 @@ final class ReadmeCommandsTest {
 
     private static void run(MarkdownFile page, Repository repository, Path folder, int firstPort)
             throws IOException, InterruptedException {
-        mirror(repository.root(), folder);
+        PageFolder.mirror(repository.root(), folder);
         Files.createDirectory(folder.resolve("target"));
         for (String name : SHARED) {
             Files.createSymbolicLink(folder.resolve(name), shared.resolve(name));
@@ -135,46 +127,15 @@ final class ReadmeCommandsTest {
                 fail(difference);
             }
         } finally {
-            endCluster(folder);
-        }
-    }
-
-    // Makes `folder` look like the repository.
-    private static void mirror(Path root, Path folder) throws IOException {
-        Files.createDirectories(folder);
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
-            for (Path entry : entries) {
-                String name = entry.getFileName().toString();
-                if (COPIED.contains(name)) {
-                    Files.copy(entry, folder.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-                } else if (!LEFT_OUT.contains(name)) {
-                    Files.createSymbolicLink(folder.resolve(name), entry);
-                }
-            }
-        }
-        // What a page starts lives for seconds: the better compiler and collector would not pay.
-        String quick = Files.readString(root.resolve(FLAGS)).replace("UseG1GC", "UseSerialGC");
-        Path flags = Files.writeString(folder.resolve(FLAGS), quick + "-XX:TieredStopAtLevel=1\n");
-        // A cache that is older than the flags is not used.
-        Files.setLastModifiedTime(flags, Files.getLastModifiedTime(root.resolve(FLAGS)));
-    }
-
-    // Its nodes outlive the command that started them.
-    private static void endCluster(Path folder) throws IOException, InterruptedException {
-        Path cluster = folder.resolve(CLUSTER);
-        if (Files.exists(cluster.resolve("cluster.properties"))) {
-            Map<String, String> environment =
-                    Map.of(
-                            "PROGLOG_CLUSTER_DIR", cluster.toString(),
-                            "JAVA_HOME", System.getProperty("java.home"));
-            Outcome.of(folder, environment, List.of("./proglog", "down", "--delete"));
+            PageFolder.endCluster(folder);
         }
     }
 
     private static String difference(MarkdownFile page, Path folder, int firstPort)
             throws IOException {
-        Map<String, Integer> ports = ports(firstPort);
-        try (BashSession bash = BashSession.start(folder, environment(folder, firstPort))) {
+        Map<String, Integer> ports = PageFolder.ports(firstPort);
+        try (BashSession bash =
+                BashSession.start(folder, PageFolder.environment(folder, firstPort))) {
             for (Step said : Step.of(page)) {
                 Step step = said.onPorts(ports);
                 long begin = System.nanoTime();
@@ -194,32 +155,5 @@ final class ReadmeCommandsTest {
             return "interrupted";
         }
         return "";
-    }
-
-    private static Map<String, String> environment(Path folder, int firstPort) {
-        Map<String, Integer> ports = ports(firstPort);
-        return Map.of(
-                "CI", "true", // a page makes no cache of its own
-                "PROGLOG_CLUSTER_DIR", folder.resolve(CLUSTER).toString(),
-                "PROGLOG_LEARN", folder.resolve("learner").toString(),
-                "PROGLOG_PORT", port("8400", ports),
-                "PROGLOG_GOSSIP_PORT", port("8401", ports),
-                "PROGLOG_RAFT_PORT", port("8402", ports),
-                "PROGLOG_ADMIN_PORT", port("8403", ports),
-                "JAVA_HOME", System.getProperty("java.home"));
-    }
-
-    // Those of three nodes: as far apart as those that are printed, since `./proglog up` counts.
-    private static Map<String, Integer> ports(int first) {
-        Map<String, Integer> ports = new HashMap<>();
-        for (int offset : FreePorts.ROW) {
-            ports.put(String.valueOf(8400 + offset), first + offset);
-        }
-        ports.put("8080", ports.get("8400"));
-        return ports;
-    }
-
-    private static String port(String printed, Map<String, Integer> ports) {
-        return String.valueOf(ports.get(printed));
     }
 }

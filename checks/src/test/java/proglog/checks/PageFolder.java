@@ -1,0 +1,84 @@
+package proglog.checks;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// A folder in which the commands of one page run, beside those of other pages.
+final class PageFolder {
+
+    private static final String CLUSTER = "cluster"; // where a page keeps one
+    private static final String FLAGS = "jvm.flags";
+    // A launcher works in its own folder, and compares the ages of files there.
+    private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml");
+    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "target", FLAGS);
+
+    private PageFolder() {}
+
+    /// Makes `folder` look like the repository.
+    static void mirror(Path root, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
+            for (Path entry : entries) {
+                String name = entry.getFileName().toString();
+                if (COPIED.contains(name)) {
+                    Files.copy(entry, folder.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+                } else if (!LEFT_OUT.contains(name)) {
+                    Files.createSymbolicLink(folder.resolve(name), entry);
+                }
+            }
+        }
+        // What a page starts lives for seconds: the better compiler and collector would not pay.
+        String quick = Files.readString(root.resolve(FLAGS)).replace("UseG1GC", "UseSerialGC");
+        Path flags = Files.writeString(folder.resolve(FLAGS), quick + "-XX:TieredStopAtLevel=1\n");
+        // A cache that is older than the flags is not used.
+        Files.setLastModifiedTime(flags, Files.getLastModifiedTime(root.resolve(FLAGS)));
+    }
+
+    /// Ends the cluster that a page left: its nodes outlive the command that started them.
+    static void endCluster(Path folder) throws IOException, InterruptedException {
+        Path cluster = folder.resolve(CLUSTER);
+        if (Files.exists(cluster.resolve("cluster.properties"))) {
+            Map<String, String> environment =
+                    Map.of(
+                            "PROGLOG_CLUSTER_DIR", cluster.toString(),
+                            "JAVA_HOME", System.getProperty("java.home"));
+            Outcome.of(folder, environment, List.of("./proglog", "down", "--delete"));
+        }
+    }
+
+    /// The variables that keep the commands of a page in `folder` and on its own ports.
+    static Map<String, String> environment(Path folder, int firstPort) {
+        Map<String, Integer> ports = ports(firstPort);
+        return Map.of(
+                "CI", "true", // a page makes no cache of its own
+                "PROGLOG_CLUSTER_DIR", folder.resolve(CLUSTER).toString(),
+                "PROGLOG_LEARN", folder.resolve("learner").toString(),
+                "PROGLOG_PORT", port("8400", ports),
+                "PROGLOG_GOSSIP_PORT", port("8401", ports),
+                "PROGLOG_RAFT_PORT", port("8402", ports),
+                "PROGLOG_ADMIN_PORT", port("8403", ports),
+                "JAVA_HOME", System.getProperty("java.home"));
+    }
+
+    /// The ports of three nodes, by those that a page prints. They are as far apart as the printed
+    /// ones, since `./proglog up` counts.
+    static Map<String, Integer> ports(int first) {
+        Map<String, Integer> ports = new HashMap<>();
+        for (int offset : FreePorts.ROW) {
+            ports.put(String.valueOf(8400 + offset), first + offset);
+        }
+        ports.put("8080", ports.get("8400"));
+        return ports;
+    }
+
+    private static String port(String printed, Map<String, Integer> ports) {
+        return String.valueOf(ports.get(printed));
+    }
+}
