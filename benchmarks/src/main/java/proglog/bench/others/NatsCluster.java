@@ -44,6 +44,23 @@ final class NatsCluster implements AutoCloseable {
     /// exists.
     static NatsCluster start(Path program, Path directory, String settings, Encryption encryption)
             throws IOException, InterruptedException {
+        try {
+            return startOnce(program, directory, settings, encryption);
+        } catch (IOException first) {
+            // On a busy machine, NATS 2.10.27 now and then forms its metadata group of two nodes,
+            // and never adds the third: it then finds "no suitable peers" for the stream.
+            try {
+                return startOnce(program, directory.resolve("again"), settings, encryption);
+            } catch (IOException second) {
+                second.addSuppressed(first);
+                throw second;
+            }
+        }
+    }
+
+    private static NatsCluster startOnce(
+            Path program, Path directory, String settings, Encryption encryption)
+            throws IOException, InterruptedException {
         List<Integer> ports = FreePorts.row(2 * NODES);
         String routes =
                 ports.subList(NODES, 2 * NODES).stream()
