@@ -156,7 +156,8 @@ public interface ConsensusContract extends TestCluster.Engines {
                 cluster.append(text);
 
                 TestNode follower = cluster.follower();
-                get(follower.consensus().barrier());
+                // The majority may have been without it: it need not know of a leader yet.
+                LeaderCalls.repeat(follower.consensus()::barrier);
 
                 assertThat(follower.machine().applied()).contains(text);
             }
