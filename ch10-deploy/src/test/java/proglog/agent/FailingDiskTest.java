@@ -49,6 +49,8 @@ final class FailingDiskTest {
             settings.put(Setting.DATA_DIR, disk.resolve("data").toString());
             Agent agent = agents.start("a");
             agents.withClient(agent, log -> log.append(Bytes.utf8("before")));
+            // The first requests to the admin port are slow, and an append waits for ten seconds.
+            Background.until(() -> agents.isReady("a") && diskCheckIs("1"));
             Path filler = Files.createFile(disk.resolve("filler"));
             ServeProcess.run("dd", "if=/dev/zero", "of=" + filler, "bs=4k");
 
