@@ -99,20 +99,22 @@ public interface ConsensusContract extends TestCluster.Engines {
     default void losesNothingWhenItsLeaderStops(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
             List<String> acknowledged = new ArrayList<>();
+            int repeated = 0; // an election may leave an outcome unknown, and a text there twice
             for (int round = 0; round < 2; round++) {
-                TestNode leader = cluster.leader();
                 for (int i = 0; i < 20; i++) {
                     String text = "round %s, text %s".formatted(round, i);
-                    get(leader.propose(text));
+                    repeated += LeaderCalls.repeat(() -> cluster.leader().propose(text));
                     acknowledged.add(text);
                 }
-                cluster.restart(leader.node().name());
+                cluster.restart(cluster.leader().node().name());
             }
 
-            cluster.append("last");
+            repeated += LeaderCalls.repeat(() -> cluster.leader().propose("last"));
 
             acknowledged.add("last");
-            assertThat(cluster.agreeOn("last")).containsExactlyElementsOf(acknowledged);
+            List<String> applied = cluster.agreeOn("last");
+            assertThat(applied.stream().distinct()).containsExactlyElementsOf(acknowledged);
+            assertThat(applied).hasSizeLessThanOrEqualTo(acknowledged.size() + repeated);
         }
     }
 
