@@ -23,7 +23,7 @@ public interface CatchUpContract extends TestCluster.Engines {
             cluster.append("before");
             String name = cluster.follower().node().name();
             cluster.stop(name);
-            append(cluster, 300);
+            append(cluster, 0, 300);
 
             cluster.start(name);
 
@@ -90,7 +90,7 @@ public interface CatchUpContract extends TestCluster.Engines {
     @Test
     default void aSnapshotRestoresTheState(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a")) {
-            append(cluster, 100);
+            append(cluster, 0, 100);
             get(cluster.leader().consensus().snapshot());
             cluster.append("behind it");
             List<String> before = cluster.leader().machine().applied();
@@ -107,7 +107,7 @@ public interface CatchUpContract extends TestCluster.Engines {
     default void takesSnapshotsAsTheLogGrows(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.in(folder, this, CatchUpContract::withSmallFiles)) {
             cluster.found("a");
-            append(cluster, 300);
+            append(cluster, 0, 300);
 
             Background.until(() -> cluster.leader().consensus().stats().snapshotIndex() > 0);
         }
@@ -116,7 +116,7 @@ public interface CatchUpContract extends TestCluster.Engines {
     @Test
     default void reportsItsStats(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
-            append(cluster, 50);
+            append(cluster, 0, 50);
             // On a busy machine another node may lead by now, and see the others answer later.
             List<ConsensusStats> seen = new ArrayList<>();
             Background.until(() -> {
@@ -167,16 +167,12 @@ public interface CatchUpContract extends TestCluster.Engines {
 
     private static void snapshots(TestCluster cluster) {
         for (int round = 0; round < 2; round++) {
-            append(cluster, 300);
+            append(cluster, round * 300, 300);
             cluster.nodes().forEach(node -> get(node.consensus().snapshot()));
         }
     }
 
-    private static void append(TestCluster cluster, int count) {
-        TestNode leader = cluster.leader();
-        IntStream.range(0, count)
-                .mapToObj(i -> leader.propose("text " + i))
-                .toList()
-                .forEach(TestNode::get);
+    private static void append(TestCluster cluster, int first, int count) {
+        cluster.append(IntStream.range(first, first + count).mapToObj(i -> "text " + i).toList());
     }
 }

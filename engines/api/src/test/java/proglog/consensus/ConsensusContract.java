@@ -47,8 +47,9 @@ public interface ConsensusContract extends TestCluster.Engines {
     // All at once. Raft may hold an election at any time, and nothing else may fail a proposal.
     private static List<Integer> proposeInOneTerm(TestCluster cluster, List<String> texts) {
         while (true) {
-            TestNode leader = cluster.leader();
-            long term = leader.consensus().leadership().term();
+            Leadership leadership = cluster.leadership();
+            long term = leadership.term();
+            TestNode leader = cluster.node(leadership.leader().orElseThrow().name());
             List<CompletableFuture<Integer>> results =
                     texts.stream()
                             .map(text -> leader.consensus().propose(term, Bytes.utf8(text)))
@@ -57,7 +58,7 @@ public interface ConsensusContract extends TestCluster.Engines {
                     .allMatch(result -> get(result.handle((_, failure) -> failure == null)))) {
                 return results.stream().map(TestNode::get).toList();
             }
-            Background.until(() -> cluster.leader().consensus().leadership().term() > term);
+            Background.until(() -> cluster.leadership().term() > term);
         }
     }
 
@@ -99,22 +100,19 @@ public interface ConsensusContract extends TestCluster.Engines {
     default void losesNothingWhenItsLeaderStops(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
             List<String> acknowledged = new ArrayList<>();
-            int repeated = 0; // an election may leave an outcome unknown, and a text there twice
             for (int round = 0; round < 2; round++) {
                 for (int i = 0; i < 20; i++) {
                     String text = "round %s, text %s".formatted(round, i);
-                    repeated += LeaderCalls.repeat(() -> cluster.leader().propose(text));
+                    cluster.append(text);
                     acknowledged.add(text);
                 }
                 cluster.restart(cluster.leader().node().name());
             }
 
-            repeated += LeaderCalls.repeat(() -> cluster.leader().propose("last"));
+            cluster.append("last");
 
             acknowledged.add("last");
-            List<String> applied = cluster.agreeOn("last");
-            assertThat(applied.stream().distinct()).containsExactlyElementsOf(acknowledged);
-            assertThat(applied).hasSizeLessThanOrEqualTo(acknowledged.size() + repeated);
+            assertThat(cluster.agreeOn("last")).isEqualTo(acknowledged);
         }
     }
 

@@ -27,8 +27,8 @@ public interface MembershipContract extends TestCluster.Engines {
             Consensus<Integer> a = cluster.leader().consensus();
 
             get(a.addVoter(b.node()));
-            get(a.addVoter(c.node()));
-            get(a.addVoter(c.node()));
+            cluster.addVoter(c.node());
+            cluster.addVoter(c.node());
             cluster.append("two");
 
             assertThat(cluster.agreeOn("two")).containsExactly("one", "two");
@@ -43,15 +43,16 @@ public interface MembershipContract extends TestCluster.Engines {
     @Test
     default void removesAVoter(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
-            TestNode leader = cluster.leader();
             TestNode follower = cluster.follower();
             String name = follower.node().name();
 
-            get(leader.consensus().removeVoter(name));
-            get(leader.consensus().removeVoter(name));
-            get(leader.consensus().removeVoter("unknown"));
+            cluster.removeVoter(name);
+            cluster.removeVoter(name);
+            cluster.removeVoter("unknown");
 
-            assertThat(leader.consensus().nodes()).hasSize(2).doesNotContain(follower.node());
+            assertThat(cluster.leader().consensus().nodes())
+                    .hasSize(2)
+                    .doesNotContain(follower.node());
             cluster.stop(name);
             cluster.append("without it");
         }
@@ -156,10 +157,10 @@ public interface MembershipContract extends TestCluster.Engines {
                     follower.consensus().watchNodes(() -> seen.add(follower.consensus().nodes()));
             assertThat(seen.getLast()).hasSize(3);
 
-            get(cluster.leader().consensus().addVoter(d.node()));
+            cluster.addVoter(d.node());
             Background.until(() -> seen.getLast().contains(d.node()));
             place.close();
-            get(cluster.leader().consensus().removeVoter("d"));
+            cluster.removeVoter("d");
             Background.until(() -> follower.consensus().nodes().size() == 3);
 
             assertThat(seen.getLast()).hasSize(4);
@@ -173,7 +174,7 @@ public interface MembershipContract extends TestCluster.Engines {
             cluster.start("b");
             cluster.start("c");
             for (String name : List.of("b", "c")) {
-                get(cluster.leader().consensus().addVoter(cluster.node(name).node()));
+                cluster.addVoter(cluster.node(name).node());
             }
             cluster.stop("b");
             cluster.stop("c");

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import proglog.Background;
+import proglog.Bytes;
 import proglog.FreePorts;
 
 /// Nodes in one process, over mutual TLS on the loopback address. For one thread only.
@@ -159,6 +161,12 @@ public final class TestCluster implements AutoCloseable {
                 .orElseGet(this::leader);
     }
 
+    /// Waits until a running node leads, and returns what it says of that.
+    public Leadership leadership() {
+        Leadership leadership = leader().consensus().leadership();
+        return leadership.isSelf() ? leadership : leadership();
+    }
+
     private static long term(TestNode node) {
         return node.consensus().leadership().term();
     }
@@ -172,9 +180,50 @@ public final class TestCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /// Proposes the text until it is acknowledged, perhaps more than once.
+    /// Has a new text applied, once.
     public void append(String text) {
-        LeaderCalls.repeat(() -> leader().propose(text));
+        append(List.of(text));
+    }
+
+    /// Has new texts applied, each once and in their order. Raft may hold an election at any time,
+    /// and nothing else may fail a proposal.
+    public void append(List<String> texts) {
+        Leadership leadership = leadership();
+        long term = leadership.term();
+        TestNode leader = node(leadership.leader().orElseThrow().name());
+        List<CompletableFuture<Throwable>> answers =
+                texts.stream()
+                        .map(text -> leader.consensus().propose(term, Bytes.utf8(text)))
+                        .map(answer -> answer.handle((_, failure) -> failure))
+                        .toList();
+        List<Throwable> failures =
+                answers.stream().map(TestNode::get).filter(Objects::nonNull).toList();
+        if (!failures.isEmpty()) {
+            List<String> applied = appliedAfter(term, failures.getFirst());
+            append(texts.stream().filter(text -> !applied.contains(text)).toList());
+        }
+    }
+
+    // What a later leader has not applied of a term's proposals, no node will.
+    private List<String> appliedAfter(long term, Throwable failure) {
+        try {
+            Background.until(() -> leadership().term() > term);
+        } catch (AssertionError _) {
+            throw new AssertionError("no election explains a proposal's failure", failure);
+        }
+        TestNode later = leader();
+        LeaderCalls.repeat(later.consensus()::barrier);
+        return later.machine().applied();
+    }
+
+    /// Gives `node` a vote, whichever node leads.
+    public void addVoter(ClusterNode node) {
+        LeaderCalls.repeat(() -> leader().consensus().addVoter(node));
+    }
+
+    /// Removes the voter `name`, whichever node leads.
+    public void removeVoter(String name) {
+        LeaderCalls.repeat(() -> leader().consensus().removeVoter(name));
     }
 
     /// Waits until all running nodes have applied the same texts, the last of them `text`.
