@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
+import proglog.consensus.LeaderCalls;
 
 /// The voters and the leader can be changed while Atomix's Raft runs.
 @Tag("cluster")
@@ -59,36 +61,45 @@ final class AtomixVotersTest {
     void othersProposeMeanwhile() throws Exception {
         try (TestCluster cluster = TestCluster.of(folder, "a", "b", "c")) {
             cluster.say("one");
-            TestNode leader = cluster.leader();
+            long term = cluster.leader().consensus().leadership().term();
             AtomicBoolean isOver = new AtomicBoolean();
+            AtomicInteger failures = new AtomicInteger();
             List<Background<Integer>> proposers = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
-                proposers.add(Background.start(() -> proposeUntil(isOver, leader)));
+                proposers.add(Background.start(() -> proposeUntil(isOver, cluster, failures)));
             }
 
             for (String name : List.of("d", "e")) {
                 ClusterNode guest = TestCluster.node(name);
                 Words words = cluster.startNew(guest).words();
-                leader.consensus().addVoter(guest).get(30, SECONDS);
+                cluster.addVoter(guest);
                 int count = words.count();
                 Background.until(() -> words.count() > count + 100);
-                leader.consensus().removeVoter(name).get(30, SECONDS);
+                cluster.removeVoter(name);
                 cluster.stop(name);
             }
 
             isOver.set(true);
-            int proposed = 1;
+            int proposed = 0;
             for (Background<Integer> proposer : proposers) {
                 proposed += proposer.result();
             }
-            assertThat(cluster.agreed(proposed)).hasSize(proposed);
+            cluster.say("last");
+            TestNode leader = cluster.leader();
+            if (leader.consensus().leadership().term() == term) {
+                assertThat(failures).hasValue(0);
+            }
+            // An election may leave an outcome unknown, and a word there twice.
+            assertThat(cluster.agreed(leader.words().count()).stream().filter("word"::equals))
+                    .hasSizeBetween(proposed, proposed + failures.get());
         }
     }
 
-    private static int proposeUntil(AtomicBoolean isOver, TestNode leader) throws Exception {
+    private static int proposeUntil(
+            AtomicBoolean isOver, TestCluster cluster, AtomicInteger failures) {
         int count = 0;
         for (; !isOver.get(); count++) {
-            leader.propose("word").get(30, SECONDS);
+            failures.addAndGet(LeaderCalls.repeat(() -> cluster.leader().propose("word")));
         }
         return count;
     }

@@ -7,21 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import proglog.Background;
-import proglog.CommitLogException;
 import proglog.FreePorts;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.LeaderCalls;
 import proglog.consensus.TestCertificates;
 
-/// Nodes in one process, with real sockets and files. For one thread.
+/// Nodes in one process, with real sockets and files. One thread starts and stops them.
 final class TestCluster implements AutoCloseable {
 
     private static final long MIB = 1024 * 1024;
@@ -29,7 +25,7 @@ final class TestCluster implements AutoCloseable {
     private final Path folder;
     private final TestCertificates certificates;
     private final List<ClusterNode> founders;
-    private final Map<String, TestNode> running = new TreeMap<>();
+    private final Map<String, TestNode> running = new ConcurrentSkipListMap<>();
     private final Function<Path, JournalDisk> disks;
     private final UnaryOperator<DurableAppends> repair;
     private long snapshotBytes = 1024 * MIB;
@@ -130,19 +126,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     /// Has `word` applied by the leader, as often as that takes.
-    void say(String word) throws InterruptedException {
-        while (true) {
-            try {
-                leader().propose(word).get(20, TimeUnit.SECONDS);
-                return;
-            } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof CommitLogException)) {
-                    throw new AssertionError(e);
-                }
-            } catch (TimeoutException e) {
-                throw new AssertionError(e);
-            }
-        }
+    void say(String word) {
+        LeaderCalls.repeat(() -> leader().propose(word));
     }
 
     /// Gives `node` a vote, whichever node leads.
