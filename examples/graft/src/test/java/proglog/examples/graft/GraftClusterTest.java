@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
 import proglog.FreePorts;
 import proglog.LogRecord;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
 import proglog.security.CertsCommand;
 
 /// Real nodes in one JVM: Raft over mutual TLS, and files.
@@ -28,6 +31,7 @@ final class GraftClusterTest {
     @TempDir private Path folder;
     private final Map<String, GraftConfig> configs = new HashMap<>();
     private final Map<String, Graft> grafts = new HashMap<>();
+    private int unknownOutcomes;
 
     @BeforeEach
     void choosePlaces() throws IOException {
@@ -50,30 +54,17 @@ final class GraftClusterTest {
     @Test
     void hasTheSameEntriesOnEveryNode() throws IOException {
         startAll();
-        List<Long> pushed = new ArrayList<>();
-        graft("c")
-                .onNewCommittedEntry(record -> {
-                    synchronized (pushed) {
-                        pushed.add(record.offset());
-                    }
-                });
+        List<LogRecord> pushed = new CopyOnWriteArrayList<>();
+        graft("c").onNewCommittedEntry(pushed::add);
 
         append("a", "one");
         append("b", "two");
         append("c", "three");
 
         for (Graft graft : grafts.values()) {
-            until(() -> graft.committedEntries(0).size() == 3);
-            assertThat(graft.committedEntries(0))
-                    .extracting(record -> record.value().toUtf8())
-                    .containsExactly("one", "two", "three");
+            assertEntries(graft, "one", "two", "three");
         }
-        until(() -> {
-            synchronized (pushed) {
-                return pushed.size() == 3;
-            }
-        });
-        assertThat(pushed).containsExactly(0L, 1L, 2L);
+        until(() -> pushed.equals(graft("c").committedEntries(0)));
     }
 
     @Test
@@ -88,10 +79,7 @@ final class GraftClusterTest {
         Graft back = start(leader);
         append(leader, "three");
 
-        until(() -> back.committedEntries(0).size() == 3);
-        assertThat(back.committedEntries(0))
-                .extracting(LogRecord::offset)
-                .containsExactlyElementsOf(LongStream.range(0, 3).boxed().toList());
+        assertEntries(back, "one", "two", "three");
     }
 
     @Test
@@ -104,7 +92,7 @@ final class GraftClusterTest {
         startAll();
 
         append("b", "two");
-        until(() -> graft("c").committedEntries(0).size() == 2);
+        assertEntries(graft("c"), "one", "two");
     }
 
     private void startAll() throws IOException {
@@ -141,7 +129,31 @@ final class GraftClusterTest {
                 .orElseThrow();
     }
 
+    // Raft may hold an election at any time. A caller then appends again.
     private void append(String name, String entry) {
-        assertThat(graft(name).appendEntries(List.of(Bytes.utf8(entry))).size()).isEqualTo(1);
+        until(() -> {
+            try {
+                assertThat(graft(name).appendEntries(List.of(Bytes.utf8(entry))).size()).isOne();
+                return true;
+            } catch (LogUnavailableException _) {
+                return false;
+            } catch (OutcomeUnknownException _) {
+                unknownOutcomes++;
+                return false;
+            }
+        });
+    }
+
+    // Only an append whose outcome was unknown may have left its entry twice.
+    private void assertEntries(Graft graft, String... expected) {
+        Bytes last = Bytes.utf8(expected[expected.length - 1]);
+        until(() -> graft.committedEntries(0).stream().anyMatch(one -> one.value().equals(last)));
+        List<LogRecord> entries = graft.committedEntries(0);
+        assertThat(entries.stream().map(one -> one.value().toUtf8()).distinct())
+                .containsExactly(expected);
+        assertThat(entries)
+                .hasSizeLessThanOrEqualTo(expected.length + unknownOutcomes)
+                .extracting(LogRecord::offset)
+                .containsExactlyElementsOf(LongStream.range(0, entries.size()).boxed().toList());
     }
 }
