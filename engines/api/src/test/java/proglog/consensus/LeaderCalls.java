@@ -30,6 +30,7 @@ public final class LeaderCalls {
     }
 
     private static boolean succeeds(CompletableFuture<?> answer, List<Throwable> failures) {
+        var _ = TestNode.get(answer.handle((_, _) -> true)); // fails if no answer comes
         try {
             answer.join();
             return true;
