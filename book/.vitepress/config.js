@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitepress'
 import { withMermaid } from 'vitepress-plugin-mermaid'
 import { slugify } from '../lib/slug.js'
@@ -5,6 +6,7 @@ import { copiedAsShell, terminals } from '../lib/terminals.js'
 import { chapters, placeOf, sidebar } from '../lib/pages.js'
 
 const repository = process.env.BOOK_REPOSITORY
+const lazyMermaid = fileURLToPath(new URL('theme/lazy-mermaid.js', import.meta.url))
 
 // Search is for prose: most pages are sources, and its index would have them coloured a second time.
 const searched = (text, page, markdown) => (page.relativePath.startsWith('source/') ? '' : markdown.render(text, page))
@@ -20,6 +22,7 @@ export default withMermaid(
     cacheDir: 'target/cache',
     lastUpdated: false,
     ignoreDeadLinks: false,
+    shouldPreload: (link) => !link.includes('/Mermaid.'),
     head: [
       ['link', { rel: 'icon', type: 'image/svg+xml', href: `${process.env.BOOK_BASE ?? '/'}log.svg` }],
       ['meta', { name: 'theme-color', content: '#1f5f8b' }],
@@ -56,6 +59,7 @@ export default withMermaid(
       externalLinkIcon: true,
     },
     vite: {
+      resolve: { alias: { 'vitepress-plugin-mermaid/Mermaid.vue': lazyMermaid } },
       build: { chunkSizeWarningLimit: 4000 },
     },
   }),
