@@ -83,7 +83,7 @@
     <!-- Tests tagged so are left out; -Pslow runs them too. -->
     <tests.excluded>slow</tests.excluded>
     <tests.timeout>120 s</tests.timeout>
-    <!-- A module with a test.flags of its own names it here. -->
+    <!-- A module's own JVM flags, after those of test.flags, which says when to set them. Tests run in the module's folder. -->
     <tests.flags/>
 
     <!-- What -Ppit mutates, with which tests; docs/mutations.md says why not with all. A chapter has its own two lists. -->

@@ -15,6 +15,7 @@
   <description>How fast it is, against the raw limit of the same machine.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The parent's options, and: JMH fills the fields of a state in its @Setup methods -->

@@ -15,6 +15,7 @@
   <description>A commit log in files: segments of a store and an index, group commit, recovery.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <!-- -Ppit; docs/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main</pit.excludedClasses>
     <pit.score>85</pit.score>

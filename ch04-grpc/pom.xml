@@ -15,6 +15,7 @@
   <description>A commit log served over gRPC, and a client that is a commit log.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <!-- -Ppit; docs/mutations.md has the reasons -->
     <pit.excludedClasses>*.v1.*,*.Main,*.ServerCommand</pit.excludedClasses>
     <pit.score>85</pit.score>

@@ -15,6 +15,7 @@
   <description>Mutual TLS, development certificates and an access list.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <!-- -Ppit; docs/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main</pit.excludedClasses>
     <pit.score>85</pit.score>

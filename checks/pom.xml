@@ -15,6 +15,7 @@
   <description>What the build proves about the whole: layers, printed commands, the launcher.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Its tests run whole builds, side by side. The limit ends one that hangs; it says nothing of speed. -->

@@ -15,6 +15,7 @@
   <description>The image and the chart of chapter 10, run.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <tests.timeout>900 s</tests.timeout>

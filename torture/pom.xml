@@ -15,6 +15,7 @@
   <description>Clusters of processes under faults, and a checker of what they promised.</description>
 
   <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

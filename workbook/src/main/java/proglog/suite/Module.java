@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
 record Module(Path root, String path) {
 
     private static final Pattern DECLARED = Pattern.compile("<module>([^<]+)</module>");
-    private static final Pattern TIMEOUT =
-            Pattern.compile("<tests.timeout>([^<]+)</tests.timeout>");
 
     /// All that the root's `pom.xml` names before its profiles, in its order.
     static List<Module> all(Path root) {
@@ -27,22 +26,27 @@ record Module(Path root, String path) {
                 .toList();
     }
 
-    /// How long one of its tests may take: the property `tests.timeout`, its own or the root's.
+    /// How long one of its tests may take.
     String timeout() {
-        return Stream.of(folder(), root)
-                .map(folder -> TIMEOUT.matcher(read(folder.resolve("pom.xml"))))
-                .filter(Matcher::find)
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+        return property("tests.timeout").orElseThrow();
     }
 
-    /// The files with the flags of its tests' JVMs: the root's, then its own if it has one.
-    List<Path> flags() {
-        return Stream.of(root, folder())
-                .map(folder -> folder.resolve("test.flags"))
-                .filter(Files::exists)
+    /// The flags of its tests' JVMs: those of all modules, then its own.
+    List<String> flags() {
+        return Stream.concat(
+                        Stream.of("@" + root.resolve("test.flags")),
+                        property("tests.flags").stream().flatMap(own -> Stream.of(own.split(" "))))
                 .toList();
+    }
+
+    // From its own pom.xml, or else from the root's.
+    private Optional<String> property(String name) {
+        Pattern element = Pattern.compile(Pattern.quote("<" + name + ">") + "([^<]+)<");
+        return Stream.of(folder(), root)
+                .map(folder -> element.matcher(read(folder.resolve("pom.xml"))))
+                .filter(Matcher::find)
+                .map(found -> found.group(1))
+                .findFirst();
     }
 
     private static String read(Path file) {

@@ -41,7 +41,7 @@ final class WorkerProcess implements AutoCloseable {
         Path root = module.root();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        module.flags().forEach(file -> command.add("@" + file));
+        command.addAll(module.flags());
         command.addAll(
                 List.of(
                         "-Dtests.jvm=" + number,

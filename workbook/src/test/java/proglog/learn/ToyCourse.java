@@ -84,7 +84,7 @@ final class ToyCourse {
     static ToyCourse in(Path root) throws IOException {
         ToyCourse toy = new ToyCourse(root);
         toy.write("pom.xml", "");
-        toy.write("test.flags", "-Xshare:auto\n");
+        toy.write("test.flags", "-XX:TieredStopAtLevel=1\n-XX:+UseSerialGC\n");
         toy.write("ch03-toy/pom.xml", "");
         toy.write("ch03-toy/README.md", README);
         toy.write("ch03-toy/src/main/java/proglog/toy/Calc.java", CALC);

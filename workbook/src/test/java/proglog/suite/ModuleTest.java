@@ -12,10 +12,17 @@ final class ModuleTest {
 
     @Test
     void itsOwnFlagsComeLastSoThatTheyCount(@TempDir Path root) throws IOException {
-        Path common = Files.createFile(root.resolve("test.flags"));
-        Path own = Files.createFile(Files.createDirectory(root.resolve("a")).resolve("test.flags"));
+        Module a = module(root, "a", "<tests.flags>-Xone @two</tests.flags>");
+        Module b = module(root, "b", "");
+        Files.writeString(root.resolve("pom.xml"), "<tests.flags/>");
+        String common = "@" + root.resolve("test.flags");
 
-        assertThat(new Module(root, "a").flags()).containsExactly(common, own);
-        assertThat(new Module(root, "b").flags()).containsExactly(common);
+        assertThat(a.flags()).containsExactly(common, "-Xone", "@two");
+        assertThat(b.flags()).containsExactly(common);
+    }
+
+    private static Module module(Path root, String name, String pom) throws IOException {
+        Files.writeString(Files.createDirectory(root.resolve(name)).resolve("pom.xml"), pom);
+        return new Module(root, name);
     }
 }
