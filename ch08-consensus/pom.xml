@@ -19,7 +19,6 @@
     <!-- -Ppit; docs/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeWiring,*.NodeCommand,*.NodeOptions,*.NodeConfig</pit.excludedClasses>
     <pit.score>85</pit.score>
-    <pit.excludedTests>*ReplicatedLogTest,*ConsensusTest,*LostDiskTest</pit.excludedTests>
   </properties>
 
   <dependencies>

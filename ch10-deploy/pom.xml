@@ -18,7 +18,7 @@
     <!-- -Ppit; docs/mutations.md has the reasons -->
     <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterConnection*,*.NamedConsumeCommand*,*.ServersCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Restore</pit.excludedClasses>
     <pit.score>85</pit.score>
-    <pit.excludedTests>*RecoverTest,*LocalClusterTest,*ServeProcessTest,*BrowserTest,*RollingRestartTest</pit.excludedTests>
+    <pit.excludedTests>*ServeProcessTest,*BrowserTest,*RollingRestartTest</pit.excludedTests>
   </properties>
 
   <dependencies>

@@ -19,7 +19,6 @@
     <!-- -Ppit; docs/mutations.md has the reasons -->
     <pit.excludedClasses>*.jraft.JRaftStateMachine*,*.jraft.ReadIndexRequests*,*.jraft.RpcStream*,*.jraft.VoterConnections*,*.jraft.JRaftConsensus*,*.jraft.PeerClient*,*.jraft.InboundStream*,*.jraft.PeerRpc*,*.jraft.JRaftStats*,*.jraft.Proposal,*.jraft.JRaftNode*,*.jraft.LeadershipTracker,*.jraft.JRaftOptions,*.jraft.SnapshotScheduler*,*.jraft.StateSnapshots,*.jraft.JRaftStorageFactory,*.jraft.ConfigurationChanges*</pit.excludedClasses>
     <pit.score>85</pit.score>
-    <pit.excludedTests>*ConsensusTest</pit.excludedTests>
   </properties>
 
   <dependencies>

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -16,6 +17,7 @@ import proglog.Background;
 /// nothing. The first node always has the option to bootstrap.
 @ParameterizedClass
 @EnumSource
+@Tag("cluster")
 final class LostDiskTest {
 
     private final EngineKind engine;

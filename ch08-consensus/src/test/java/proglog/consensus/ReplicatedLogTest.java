@@ -17,6 +17,7 @@ import proglog.CommitLogContract;
 /// A replicated log is a [proglog.CommitLog], on a single node and on a follower.
 @Tag("contract")
 @Timeout(120)
+@Tag("cluster")
 final class ReplicatedLogTest {
 
     private static TestCertificates certificates;

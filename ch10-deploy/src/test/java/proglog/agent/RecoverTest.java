@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.Bytes;
 
 /// Recovers the remaining node of a cluster of three.
+@Tag("cluster")
 final class RecoverTest {
 
     private static final int RECORDS = 50;

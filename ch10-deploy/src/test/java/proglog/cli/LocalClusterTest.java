@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 
 /// Real processes, each with everything in it.
+@Tag("cluster")
 final class LocalClusterTest {
 
     private static final int BYTES = 3 * 1024 * 1024;

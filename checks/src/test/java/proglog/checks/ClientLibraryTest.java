@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// talks to a cluster.
 @Tag("external")
 @Tag("cluster")
-@Tag("minutes")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is called as a shell script")
 final class ClientLibraryTest {
 

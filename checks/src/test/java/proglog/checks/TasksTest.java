@@ -3,6 +3,7 @@ package proglog.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,9 +21,12 @@ import proglog.learn.Proof;
 final class TasksTest {
 
     private static final Path ROOT = Repository.enclosing().root();
+    private static final int LONGEST = 8; // begins first, so that no thread is idle at the end
 
     static List<Integer> chapters() {
-        return Proof.chapters(ROOT);
+        return Proof.chapters(ROOT).stream()
+                .sorted(Comparator.comparing(chapter -> chapter != LONGEST))
+                .toList();
     }
 
     @ParameterizedTest(name = "chapter {0}")

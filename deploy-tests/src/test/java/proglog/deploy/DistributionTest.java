@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What `./proglog dist` makes, used where there is neither a Java nor these sources.
 @NeedsEngine
+@Tag("minutes")
 @TestInstance(Lifecycle.PER_CLASS)
 final class DistributionTest {
 

@@ -25,6 +25,7 @@ import proglog.consensus.TestCluster;
 /// The course's own Raft does what every engine must.
 @Tag("contract")
 @Timeout(120)
+@Tag("cluster")
 final class CourseConsensusTest
         implements ConsensusContract, MembershipContract, CatchUpContract, ResizingContract {
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.consensus.ClusterNode;
@@ -17,6 +18,7 @@ import proglog.consensus.ResizingContract;
 import proglog.consensus.TestCertificates;
 
 /// The second engine does what every engine must.
+@Tag("cluster")
 final class AtomixConsensusTest implements ConsensusContract, ResizingContract {
 
     @Override

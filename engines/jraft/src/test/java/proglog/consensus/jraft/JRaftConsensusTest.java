@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.consensus.CatchUpContract;
@@ -16,6 +17,7 @@ import proglog.consensus.TestCluster;
 import proglog.consensus.TestNode;
 
 /// The default engine does what every engine must.
+@Tag("cluster")
 final class JRaftConsensusTest
         implements ConsensusContract, MembershipContract, CatchUpContract, ResizingContract {
 
