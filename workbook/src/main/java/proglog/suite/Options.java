@@ -23,7 +23,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
               --rest      what --all has and ./proglog test has not
               --slow      tests that take minutes, too
               --times     print where the time went: by module, and the slowest classes
-              --jobs <n>  how many JVMs run side by side (default: one more than there are processors)
+              --jobs <n>  how many JVMs run side by side (default: one or two more than there are processors)
 
             Other options are Maven's: ./proglog test -Pslow is ./mvnw verify -Pslow.
             """;
@@ -59,7 +59,8 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
                 }
             }
         }
-        int usual = Runtime.getRuntime().availableProcessors() + 1; // one or the other waits
+        // Tests wait, those of the course for half of their time.
+        int usual = Runtime.getRuntime().availableProcessors() + (scope == Scope.COURSE ? 2 : 1);
         return new Options(scope, List.copyOf(names), withSlow, withTimes, jobs.orElse(usual));
     }
 

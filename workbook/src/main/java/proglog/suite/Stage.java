@@ -18,6 +18,6 @@ record Stage(List<TestClass> tests, int jobs) {
                 new Stage(tests.stream().filter(test -> !test.isHeavy()).toList(), jobs),
                 new Stage(
                         tests.stream().filter(TestClass::isHeavy).toList(),
-                        Math.ceilDiv(jobs, NODES)));
+                        Math.max(1, jobs / NODES)));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class StageTest {
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "3, 1", "9, 3"})
+    @CsvSource({"1, 1", "3, 1", "4, 1", "9, 3"})
     void runsLongTestsOfClustersApartFromAllOthers(int jobs, int heavyJobs) {
         Module module = new Module(Path.of("root"), "checks");
         TestClass heavy = new TestClass(module, "A", Set.of("cluster", "minutes"), false);
