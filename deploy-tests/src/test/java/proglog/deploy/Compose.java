@@ -64,9 +64,9 @@ record Compose(List<String> command, Map<String, String> environment, List<Integ
         return endpoints;
     }
 
-    /// Stops the nodes and deletes their data.
+    /// Kills the nodes and deletes their data.
     @Override
     public void close() {
-        run("down", "--volumes");
+        run("down", "--volumes", "--timeout", "0");
     }
 }

@@ -90,7 +90,10 @@ final class ImageTest {
     void theSameJarsMakeTheSameLayers() {
         List<String> first = layers(ProglogImage.name());
 
-        List<String> second = layers(ProglogImage.again());
+        String again = ProglogImage.again();
+        List<String> second = layers(again);
+        // The next build would choose its newer layers, and repeat the training run on them.
+        engine.removeImageCmd(again).exec();
 
         assertThat(second).hasSizeGreaterThan(3);
         assertThat(first).hasSize(second.size() + 1).startsWith(second.toArray(String[]::new));
