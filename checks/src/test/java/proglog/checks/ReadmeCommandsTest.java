@@ -47,7 +47,7 @@ final class ReadmeCommandsTest {
                     Outcome.of(
                             shared,
                             environment,
-                            List.of("sh", "-c", "./learn help && ./proglog up 1"));
+                            List.of("sh", "-c", "./learn help & ./proglog up 1 && wait $!"));
             assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
         } finally {
             PageFolder.endCluster(shared);
