@@ -85,6 +85,8 @@
     <tests.timeout>120 s</tests.timeout>
     <!-- A module's own JVM flags, after those of test.flags, which says when to set them. Tests run in the module's folder. -->
     <tests.flags/>
+    <!-- A module whose tests start programs from jars says integration-test: only `verify` runs them. -->
+    <tests.phase>test</tests.phase>
 
     <!-- What -Ppit mutates, with which tests; docs/mutations.md says why not with all. A chapter has its own two lists. -->
     <pit.classes>proglog.*</pit.classes>
@@ -675,6 +677,12 @@
               </configurationParameters>
             </properties>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${tests.phase}</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>

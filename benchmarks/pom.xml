@@ -16,6 +16,7 @@
 
   <properties>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
+    <tests.phase>integration-test</tests.phase>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The parent's options, and: JMH fills the fields of a state in its @Setup methods -->

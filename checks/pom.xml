@@ -16,6 +16,7 @@
 
   <properties>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
+    <tests.phase>integration-test</tests.phase>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Its tests run whole builds, side by side. The limit ends one that hangs; it says nothing of speed. -->
@@ -207,20 +208,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- They start what the other modules packaged, so they run once everything is. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-            <configuration>
-              <systemPropertyVariables>
-                <maven.repo.local>${settings.localRepository}</maven.repo.local>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <systemPropertyVariables>
+            <maven.repo.local>${settings.localRepository}</maven.repo.local>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

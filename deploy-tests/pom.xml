@@ -16,6 +16,7 @@
 
   <properties>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
+    <tests.phase>integration-test</tests.phase>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <tests.timeout>900 s</tests.timeout>
@@ -141,7 +142,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- They build an image of what chapter 10 packaged. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -150,12 +150,6 @@
             <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
           </environmentVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

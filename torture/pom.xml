@@ -16,6 +16,7 @@
 
   <properties>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
+    <tests.phase>integration-test</tests.phase>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
