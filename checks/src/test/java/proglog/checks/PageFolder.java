@@ -36,7 +36,8 @@ final class PageFolder {
         }
         // What a page starts lives for seconds: the better compiler and collector would not pay.
         String quick = Files.readString(root.resolve(FLAGS)).replace("UseG1GC", "UseSerialGC");
-        Path flags = Files.writeString(folder.resolve(FLAGS), quick + "-XX:TieredStopAtLevel=1\n");
+        quick += "-XX:TieredStopAtLevel=1\n-XX:MetaspaceSize=128m\n"; // as in test.flags
+        Path flags = Files.writeString(folder.resolve(FLAGS), quick);
         // A cache that is older than the flags is not used.
         Files.setLastModifiedTime(flags, Files.getLastModifiedTime(root.resolve(FLAGS)));
     }
