@@ -37,6 +37,7 @@ final class StrangersTest {
         this.folder = folder;
         ours = Credentials.in(folder.resolve("ours"));
         members = new Members(ours);
+        members.expectNoFailure();
         try (LoggedLines beginning = LoggedLines.of("proglog")) {
             a = members.start("a");
             b = members.start("b");
