@@ -18,7 +18,7 @@ import proglog.CommitLog;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.Server;
 import proglog.cluster.v1.WatchServersRequest;
-import proglog.consensus.TestNode;
+import proglog.consensus.LeaderCalls;
 import proglog.grpc.NotPermittedException;
 import proglog.grpc.RemoteLog;
 import proglog.security.MutualTls;
@@ -43,13 +43,14 @@ final class ClusterServiceTest {
     @Test
     void tellsOfALostVoteAndNothingWithoutPermission() throws Exception {
         try (ServedCluster cluster = ServedCluster.start(folder, "a", "b", "c")) {
-            ServedNode leader = cluster.leader();
             ServedNode asked =
                     cluster.nodes().stream().filter(one -> !one.leads()).findFirst().orElseThrow();
-            assertThat(heardUntil(3, cluster, asked))
-                    .filteredOn(Server::getIsLeader)
-                    .extracting(Server::getRpcAddr)
-                    .containsExactly(leader.node().rpcAddress());
+            Background.until(() ->
+                    heardUntil(3, cluster, asked).stream()
+                            .filter(Server::getIsLeader)
+                            .map(Server::getRpcAddr)
+                            .toList()
+                            .equals(List.of(cluster.leader().node().rpcAddress())));
 
             String gone =
                     cluster.nodes().stream()
@@ -60,7 +61,7 @@ final class ClusterServiceTest {
             try (Background<List<Server>> two =
                     Background.start(() -> heardUntil(2, cluster, asked))) {
                 two.awaitBlocked();
-                TestNode.get(leader.log().consensus().removeVoter(gone));
+                LeaderCalls.repeat(() -> cluster.leader().log().consensus().removeVoter(gone));
 
                 assertThat(two.result()).extracting(Server::getId).doesNotContain(gone);
             }

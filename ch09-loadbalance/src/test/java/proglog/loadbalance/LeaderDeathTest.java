@@ -20,6 +20,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
+import proglog.consensus.LeaderCalls;
 import proglog.grpc.RemoteLog;
 
 /// A client of three nodes whose leader dies or hands over, with mutual TLS.
@@ -48,7 +49,7 @@ final class LeaderDeathTest {
 
                 cluster.start(first.node().name());
                 String successor = first.node().name();
-                Background.until(() -> handOver(cluster, successor));
+                LeaderCalls.transfer(() -> cluster.leader().log().consensus(), successor);
                 assertOnlyCalled(cluster.node(successor), cluster, log);
             } finally {
                 channel.shutdownNow();
@@ -95,16 +96,6 @@ final class LeaderDeathTest {
                             .value());
         }
         return values;
-    }
-
-    private static boolean handOver(ServedCluster cluster, String successor) {
-        ServedNode leader = cluster.leader();
-        return leader.node().name().equals(successor)
-                || leader.log()
-                        .consensus()
-                        .transferLeadership(successor)
-                        .handle((_, failure) -> failure == null)
-                        .join();
     }
 
     // Once the client knows the new leader, no other node has to forward appends.

@@ -56,7 +56,7 @@ public interface CatchUpContract extends TestCluster.Engines {
             snapshots(cluster);
             TestNode b = cluster.start("b");
 
-            get(cluster.leader().consensus().addVoter(b.node()));
+            cluster.addVoter(b.node());
             cluster.append("last");
 
             assertThat(cluster.agreeOn("last")).hasSize(602);

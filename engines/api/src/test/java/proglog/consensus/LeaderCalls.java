@@ -1,7 +1,10 @@
 package proglog.consensus;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -11,6 +14,8 @@ import proglog.OutcomeUnknownException;
 
 /// Calls a leader as its callers do. On a busy machine a test cannot count on a leader to stay.
 public final class LeaderCalls {
+
+    private static final int ELECTIONS = 3;
 
     private LeaderCalls() {}
 
@@ -27,6 +32,22 @@ public final class LeaderCalls {
             throw late;
         }
         return failures.size();
+    }
+
+    /// Has the node that `leader` finds transfer leadership, and waits until `successor` leads.
+    /// Another node may win the election that follows, but not each time.
+    public static void transfer(Supplier<Consensus<?>> leader, String successor) {
+        for (int elections = 0; !leads(successor, leader.get()); elections++) {
+            assertThat(elections).as("elections that %s lost", successor).isLessThan(ELECTIONS);
+            long term = leader.get().leadership().term();
+            repeat(() -> leader.get().transferLeadership(successor));
+            Background.until(() ->
+                    leader.get().leadership().term() > term || leads(successor, leader.get()));
+        }
+    }
+
+    private static boolean leads(String name, Consensus<?> asked) {
+        return asked.leadership().leader().map(ClusterNode::name).equals(Optional.of(name));
     }
 
     private static boolean succeeds(CompletableFuture<?> answer, List<Throwable> failures) {

@@ -3,7 +3,6 @@ package proglog.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.consensus.TestNode.failure;
-import static proglog.consensus.TestNode.get;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ public interface MembershipContract extends TestCluster.Engines {
             TestNode c = cluster.start("c");
             Consensus<Integer> a = cluster.leader().consensus();
 
-            get(a.addVoter(b.node()));
+            cluster.addVoter(b.node());
             cluster.addVoter(c.node());
             cluster.addVoter(c.node());
             cluster.append("two");
@@ -112,14 +111,12 @@ public interface MembershipContract extends TestCluster.Engines {
     @Test
     default void transfersLeadership(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
-            TestNode before = cluster.leader();
-            TestNode successor = cluster.follower();
             cluster.append("before");
+            TestNode successor = cluster.follower();
 
-            get(before.consensus().transferLeadership(successor.node().name()));
+            cluster.transferLeadership(successor);
 
-            Background.until(successor::leads);
-            assertThat(before.leads()).isFalse();
+            assertThat(cluster.nodes()).filteredOn(TestNode::leads).containsExactly(successor);
             cluster.append("after");
             assertThat(cluster.agreeOn("after")).containsExactly("before", "after");
         }
@@ -133,12 +130,11 @@ public interface MembershipContract extends TestCluster.Engines {
             Consensus.Registration place = follower.consensus().listen(told::add);
             assertThat(told).hasSize(1);
 
-            get(cluster.leader().consensus().transferLeadership(follower.node().name()));
+            cluster.transferLeadership(follower);
             Background.until(() -> told.getLast().isSelf());
             place.close();
             int heard = told.size();
-            get(cluster.leader().consensus().transferLeadership(cluster.follower().node().name()));
-            Background.until(() -> !follower.leads());
+            cluster.transferLeadership(cluster.follower());
 
             assertThat(told).hasSize(heard);
             assertThat(told.getLast().leader()).contains(follower.node());

@@ -226,6 +226,11 @@ public final class TestCluster implements AutoCloseable {
         LeaderCalls.repeat(() -> leader().consensus().removeVoter(name));
     }
 
+    /// Makes `successor` the leader, whichever node leads.
+    public void transferLeadership(TestNode successor) {
+        LeaderCalls.transfer(() -> leader().consensus(), successor.node().name());
+    }
+
     /// Waits until all running nodes have applied the same texts, the last of them `text`.
     public List<String> agreeOn(String text) {
         Background.until(() ->

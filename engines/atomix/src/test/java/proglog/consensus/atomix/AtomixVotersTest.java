@@ -1,6 +1,5 @@
 package proglog.consensus.atomix;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -110,7 +109,7 @@ final class AtomixVotersTest {
             cluster.say("one");
             TestNode leader = cluster.leader();
 
-            leader.consensus().removeVoter(leader.node().name()).get(30, SECONDS);
+            cluster.removeVoter(leader.node().name());
 
             Background.until(() -> !leader.leads());
             cluster.stop(leader.node().name());
@@ -126,12 +125,8 @@ final class AtomixVotersTest {
             cluster.say("one");
             TestNode successor = cluster.follower();
 
-            cluster.leader()
-                    .consensus()
-                    .transferLeadership(successor.node().name())
-                    .get(30, SECONDS);
+            LeaderCalls.transfer(() -> cluster.leader().consensus(), successor.node().name());
 
-            Background.until(successor::leads);
             cluster.say("two");
             assertThat(cluster.agreed(2)).containsExactly("one", "two");
         }
