@@ -69,15 +69,13 @@ record TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, 
 
     private List<String> command(Path jobs, Path results) {
         Path tools = root.resolve("workbook");
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + root.resolve("test.flags"),
-                                "-Djunit.jupiter.execution.timeout.testable.method.default=30 s",
-                                "-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD"));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(new TestSettings(root, chapter.folder()).flags());
         command.addAll(
                 List.of(
+                        "-Djunit.jupiter.execution.timeout.testable.method.default=30 s",
+                        "-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD",
                         "-cp",
                         classPath.and(ClassPath.of(tools)).toString(),
                         RUNNER,

@@ -5,10 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import proglog.learn.TestSettings;
 
 /// A module of the build. Immutable.
 ///
@@ -26,27 +24,8 @@ record Module(Path root, String path) {
                 .toList();
     }
 
-    /// How long one of its tests may take.
-    String timeout() {
-        return property("tests.timeout").orElseThrow();
-    }
-
-    /// The flags of its tests' JVMs: those of all modules, then its own.
-    List<String> flags() {
-        return Stream.concat(
-                        Stream.of("@" + root.resolve("test.flags")),
-                        property("tests.flags").stream().flatMap(own -> Stream.of(own.split(" "))))
-                .toList();
-    }
-
-    // From its own pom.xml, or else from the root's.
-    private Optional<String> property(String name) {
-        Pattern element = Pattern.compile(Pattern.quote("<" + name + ">") + "([^<]+)<");
-        return Stream.of(folder(), root)
-                .map(folder -> element.matcher(read(folder.resolve("pom.xml"))))
-                .filter(Matcher::find)
-                .map(found -> found.group(1))
-                .findFirst();
+    TestSettings settings() {
+        return new TestSettings(root, folder());
     }
 
     private static String read(Path file) {

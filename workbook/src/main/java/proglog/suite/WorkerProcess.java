@@ -41,12 +41,12 @@ final class WorkerProcess implements AutoCloseable {
         Path root = module.root();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(module.flags());
+        command.addAll(module.settings().flags());
         command.addAll(
                 List.of(
                         "-Dtests.jvm=" + number,
                         "-Djunit.jupiter.execution.timeout.testable.method.default="
-                                + module.timeout(),
+                                + module.settings().timeout(),
                         "-cp",
                         ClassPath.built(module.folder())
                                 .and(ClassPath.built(root.resolve("workbook")))

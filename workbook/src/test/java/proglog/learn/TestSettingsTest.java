@@ -1,4 +1,4 @@
-package proglog.suite;
+package proglog.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ModuleTest {
+final class TestSettingsTest {
 
     @Test
     void itsOwnFlagsComeLastSoThatTheyCount(@TempDir Path root) throws IOException {
-        Module a = module(root, "a", "<tests.flags>-Xone @two</tests.flags>");
-        Module b = module(root, "b", "");
+        TestSettings a = module(root, "a", "<tests.flags>-Xone @two</tests.flags>");
+        TestSettings b = module(root, "b", "");
         Files.writeString(root.resolve("pom.xml"), "<tests.flags/>");
         String common = "@" + root.resolve("test.flags");
 
@@ -21,8 +21,8 @@ final class ModuleTest {
         assertThat(b.flags()).containsExactly(common);
     }
 
-    private static Module module(Path root, String name, String pom) throws IOException {
+    private static TestSettings module(Path root, String name, String pom) throws IOException {
         Files.writeString(Files.createDirectory(root.resolve(name)).resolve("pom.xml"), pom);
-        return new Module(root, name);
+        return new TestSettings(root, root.resolve(name));
     }
 }
