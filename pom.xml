@@ -633,7 +633,6 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* ${errorprone.options}</arg>
               <!-- A forked javac runs for seconds: the better compiler and collector would not pay. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
@@ -934,6 +933,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Error Prone and NullAway take most of a build's time. -Derrorprone.skip makes the same classes without it. -->
+      <id>errorprone</id>
+      <activation>
+        <property>
+          <name>!errorprone.skip</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* ${errorprone.options}</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
     <profile>
       <!-- -Dmine=ch03-storage: the tests run on the reader's classes, laid over the reference. A chapter
            below it that has a `mine` folder takes part, too. -->

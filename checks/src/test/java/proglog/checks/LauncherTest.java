@@ -313,6 +313,18 @@ final class LauncherTest {
         assertThat(mavenCalls()).hasSize(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', true", "' M ch03-storage/A.java', false"})
+    void leavesErrorProneOutUnlessJavaHasChanged(String status, boolean isLeftOut)
+            throws IOException, InterruptedException {
+        Files.createDirectory(tree.resolve(".git"));
+        program(Path.of(pathWithoutJava(), "git"), "#!/bin/sh\necho '%s'\n".formatted(status));
+
+        proglog(withJdk(), "run", "ch03");
+
+        assertThat(mavenCalls().getFirst().contains(" -Derrorprone.skip ")).isEqualTo(isLeftOut);
+    }
+
     @Test
     void startsFromACacheAsLongAsItFitsTheJars() throws IOException, InterruptedException {
         Path target = tree.resolve("ch10-deploy/target");

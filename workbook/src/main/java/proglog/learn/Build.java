@@ -51,6 +51,7 @@ record Build(Path root, PrintStream out) {
                         root.resolve(wrapper).toString(),
                         "-B",
                         "-DskipTests",
+                        "-Derrorprone.skip",
                         "-pl",
                         chapter.name() + "," + OURS,
                         "-am",
