@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// How Maven runs the tests of a module, for those who run them without it. Immutable.
+/// How Maven runs the tests of a module; `./learn` and `./proglog test` do the same. Immutable.
 ///
 /// @param root the project
 /// @param module the module's folder
