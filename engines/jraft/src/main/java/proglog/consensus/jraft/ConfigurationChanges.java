@@ -1,6 +1,5 @@
 package proglog.consensus.jraft;
 
-import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
@@ -13,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
@@ -89,16 +87,15 @@ final class ConfigurationChanges {
     // JRaft fails at once if there is no connection yet, or if a busy node is late with one answer.
     private CompletableFuture<Void> addReached(ClusterNode added, PeerId peer, int attempts) {
         if (!raft.connections().await(peer)) {
-            return CompletableFuture.failedFuture(
-                    new LogUnavailableException(
-                            "%s at %s cannot be reached"
-                                    .formatted(added.name(), added.raftAddress())));
+            return refused(
+                    "%s at %s cannot be reached".formatted(added.name(), added.raftAddress()));
         }
         Configuration voters = new Configuration(node.getCurrentConf());
         if (!voters.contains(peer)) { // JRaft would count it twice
             voters.addPeer(peer);
         }
         CompletableFuture<Void> changed = change("give %s a vote".formatted(added.name()), voters);
+        MissedCatchUp.watch(raft, peer, changed);
         return attempts == 1
                 ? changed
                 : changed.exceptionallyComposeAsync(
@@ -131,24 +128,26 @@ final class ConfigurationChanges {
         // while another change is pending.
         peer(name).ifPresent(voters::removePeer);
         if (voters.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    new LogUnavailableException(name + " is the only voter"));
+            return refused(name + " is the only voter");
         }
         return change("remove the vote of %s".formatted(name), voters);
     }
 
-    private CompletableFuture<Void> change(String change, Configuration voters) {
-        return call(change, CATCH_UP_TIMEOUT_NANOS, done -> node.changePeers(voters, done));
+    private static CompletableFuture<Void> refused(String reason) {
+        return CompletableFuture.failedFuture(new LogUnavailableException(reason));
     }
 
-    private CompletableFuture<Void> call(String what, long timeoutNanos, Consumer<Closure> step) {
-        CompletableFuture<Void> result =
-                raft.pending()
-                        .future(
-                                timeoutNanos,
-                                () -> new OutcomeUnknownException("it took too long to " + what));
-        step.accept(status -> end(result, what, status));
+    private CompletableFuture<Void> change(String what, Configuration voters) {
+        CompletableFuture<Void> result = pending(what, CATCH_UP_TIMEOUT_NANOS);
+        node.changePeers(voters, status -> end(result, what, status));
         return result;
+    }
+
+    private CompletableFuture<Void> pending(String what, long timeoutNanos) {
+        return raft.pending()
+                .future(
+                        timeoutNanos,
+                        () -> new OutcomeUnknownException("it took too long to " + what));
     }
 
     private void end(CompletableFuture<Void> result, String what, Status status) {
@@ -166,18 +165,13 @@ final class ConfigurationChanges {
         }
         Optional<PeerId> successor = peer(name);
         if (successor.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    new LogUnavailableException(name + " is no voter, so it cannot lead"));
+            return refused(name + " is no voter, so it cannot lead");
         }
         if (successor.get().equals(node.getServerId())) {
             return CompletableFuture.completedFuture(null);
         }
         String what = "transfer leadership to " + name;
-        CompletableFuture<Void> result =
-                raft.pending()
-                        .future(
-                                TRANSFER_TIMEOUT_NANOS,
-                                () -> new OutcomeUnknownException("it took too long to " + what));
+        CompletableFuture<Void> result = pending(what, TRANSFER_TIMEOUT_NANOS);
         AtomicBoolean hasStopped = new AtomicBoolean(); // whether this node stopped leading
         Consensus.Registration registration =
                 leadership.listen(now -> {

@@ -127,6 +127,10 @@ final class JRaftOptions extends NodeOptions {
         return network;
     }
 
+    CatchUpMargin catchUpMargin() {
+        return catchUpMargin;
+    }
+
     // JRaft asks for it when a node is to become a voter, until the node has caught up.
     @Override
     public int getCatchupMargin() {
