@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Task 5.2: [TlsContexts#context]. Which certificates clients and servers accept.
+/// Task 5.2: [TlsContexts]. Which certificates clients and servers accept.
 @Tag("task-5.2")
 final class HandshakeTest {
 
