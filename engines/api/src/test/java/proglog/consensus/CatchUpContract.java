@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -72,14 +73,16 @@ public interface CatchUpContract extends TestCluster.Engines {
         try (TestCluster cluster = TestCluster.in(folder, this, CatchUpContract::withSmallFiles)) {
             cluster.found("a");
             snapshots(cluster);
-            TestNode a = cluster.leader();
             TestNode b = cluster.start("b");
-            CompletableFuture<Void> added = a.consensus().addVoter(b.node());
-            while (!added.isDone()) {
-                get(a.propose("more ".repeat(100)));
-            }
+            AtomicInteger texts = new AtomicInteger();
 
-            get(added);
+            LeaderCalls.repeat(() -> {
+                CompletableFuture<Void> added = cluster.leader().consensus().addVoter(b.node());
+                while (!added.isDone()) {
+                    cluster.append("more ".repeat(100) + texts.incrementAndGet());
+                }
+                return added;
+            });
             cluster.append("last");
 
             assertThat(cluster.agreeOn("last")).isNotEmpty();
