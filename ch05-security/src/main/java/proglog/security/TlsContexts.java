@@ -119,9 +119,8 @@ final class TlsContexts {
         return builder.build();
     }
 
-    // A server is not made by `SslContextBuilder`: its `JdkSslServerContext` first tries out a key
-    // of
-    // its own, and loads a thousand classes of Bouncy Castle for that.
+    // `SslContextBuilder` would delay a server's start: its `JdkSslServerContext` first tries out a
+    // key of its own, and loads hundreds of classes of Bouncy Castle for that.
     private static SslContext forNetty(SSLContext server, TlsMode mode) {
         return new JdkSslContext(
                 server,
