@@ -157,7 +157,7 @@ final class StrangersTest {
             peer.send(new byte[] {0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff});
             peer.awaitEnd();
         }
-        assertLogged("exceeds 1048576");
+        assertLogged("exceeds 1048576: 2147483651 - discarded");
     }
 
     @Test
@@ -204,9 +204,9 @@ final class StrangersTest {
         assertLineCount(1);
     }
 
-    private void assertLoggedOnce(String part) {
-        Background.until(() -> logged.lines().stream().anyMatch(line -> line.contains(part)));
-        assertThat(logged.lines()).filteredOn(line -> line.contains(part)).hasSize(1);
+    private void assertLoggedOnce(String end) {
+        Background.until(() -> logged.lines().stream().anyMatch(line -> line.endsWith(end)));
+        assertThat(logged.lines()).filteredOn(line -> line.endsWith(end)).hasSize(1);
     }
 
     // On a busy machine a member may give up a slow connection, and then both ends log that.
