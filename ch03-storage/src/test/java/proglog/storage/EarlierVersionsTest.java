@@ -42,4 +42,30 @@ final class EarlierVersionsTest {
             assertThat(log.append(again, Deadline.never())).isEqualTo(new OffsetRange(58, 60));
         }
     }
+
+    /// The files of commit 9ac89fc7 as a kill leaves them: 350 records in two segments. Zeros
+    /// follow the frames of the last store and the entries of its index.
+    @Test
+    void opensAStoreWithZerosAhead(@TempDir Path directory) throws IOException {
+        Unzipped.into(directory, EarlierVersionsTest.class, "killed-9ac89fc7.zip");
+
+        try (SegmentedLog log = SegmentedLog.open(directory, SegmentedLogConfig.defaults())) {
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 350));
+            assertThat(append(log, 349)).as("sent again").isEqualTo(new OffsetRange(349, 350));
+            assertThat(append(log, 350)).isEqualTo(new OffsetRange(350, 351));
+            for (int i = 0; i <= 350; i++) {
+                assertThat(log.read(i).value().toUtf8()).isEqualTo(value(i));
+            }
+        }
+    }
+
+    private static OffsetRange append(SegmentedLog log, int number) {
+        ProducerSequence sequence = new ProducerSequence(7, number + 1);
+        return log.append(
+                new Batch(LogFixture.values(List.of(value(number))), sequence), Deadline.never());
+    }
+
+    private static String value(int number) {
+        return "record " + number + " ".repeat(number * 10);
+    }
 }

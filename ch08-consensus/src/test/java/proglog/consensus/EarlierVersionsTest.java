@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,7 +29,29 @@ final class EarlierVersionsTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "COURSE") // it came later
     void opensVersion1(TestedEngine engine, @TempDir Path folder) throws Exception {
-        String name = "version-1-%s.zip".formatted(engine.name().toLowerCase(Locale.ROOT));
+        open(engine, folder, "version-1-%s.zip", log -> requireWhole(log, 30));
+    }
+
+    /// Of 9ac89fc7, as a kill leaves it: a single node with a snapshot of 340 records and one
+    /// position, 10 more records and another position, and zeros ahead of its log.
+    @ParameterizedTest
+    @EnumSource(names = {"JRAFT", "COURSE"})
+    void opensANodeThatWasKilled(TestedEngine engine, @TempDir Path folder) throws Exception {
+        open(
+                engine,
+                folder,
+                "killed-9ac89fc7-%s.zip",
+                log -> {
+                    requireWhole(log, 350);
+                    assertThat(log.positions().all(Deadline.after(PATIENCE)))
+                            .isEqualTo(Map.of("early", 100L, "late", 345L));
+                });
+    }
+
+    private static void open(
+            TestedEngine engine, Path folder, String archive, Consumer<ReplicatedLog> check)
+            throws Exception {
+        String name = archive.replace("%s", engine.name().toLowerCase(Locale.ROOT));
         Path data = Unzipped.into(folder.resolve("data"), EarlierVersionsTest.class, name);
         ClusterNode self = new ClusterNode("a", "127.0.0.1:1", "127.0.0.1:2"); // not called
         ConsensusConfig config =
@@ -43,11 +67,17 @@ final class EarlierVersionsTest {
                                 ReplicatedLogConfig.of(self, data).withPatience(PATIENCE))) {
             network.start(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
 
-            assertThat(append(log, 29)).as("sent again").isEqualTo(new OffsetRange(29, 30));
-            assertThat(append(log, 30)).isEqualTo(new OffsetRange(30, 31));
-            for (int i = 0; i <= 30; i++) {
-                assertThat(log.read(i).value()).isEqualTo(value(i));
-            }
+            check.accept(log);
+        }
+    }
+
+    private static void requireWhole(ReplicatedLog log, int records) {
+        assertThat(append(log, records - 1))
+                .as("sent again")
+                .isEqualTo(new OffsetRange(records - 1, records));
+        assertThat(append(log, records)).isEqualTo(new OffsetRange(records, records + 1));
+        for (int i = 0; i <= records; i++) {
+            assertThat(log.read(i).value()).isEqualTo(value(i));
         }
     }
 
