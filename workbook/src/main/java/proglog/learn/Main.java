@@ -79,6 +79,7 @@ public final class Main {
     private int run(List<String> args) {
         String command = args.isEmpty() ? "" : args.getFirst();
         List<String> rest = args.subList(Math.min(1, args.size()), args.size());
+        requireNoMore(command, rest);
         return switch (command) {
             case "" -> new ProgressCommand(workbook, out).next();
             case "help", "--help", "-h" -> usage();
@@ -98,6 +99,22 @@ public final class Main {
                     throw new StuckException(
                             "unknown command '%s'; ./learn help lists them all".formatted(command));
         };
+    }
+
+    // `check 3.1 3.2` must not say green after one of the two.
+    private static void requireNoMore(String command, List<String> rest) {
+        int most =
+                switch (command) {
+                    case "doctor", "status" -> 0;
+                    case "start", "check", "carry", "reset", "update" -> 1;
+                    case "hint", "solution", "break" -> 2;
+                    default -> rest.size();
+                };
+        if (rest.size() > most) {
+            throw new StuckException(
+                    "'%s' is one word too many for %s; ./learn help says what follows the command"
+                            .formatted(rest.get(most), command));
+        }
     }
 
     private int usage() {

@@ -6,9 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// `./proglog test`. Exit codes: 0 all passed, 1 something failed, 2 it was asked for what there is
-/// not.
+/// not, or no test of it ran.
 final class Main {
 
     private Main() {}
@@ -44,6 +45,11 @@ final class Main {
         if (options.withTimes()) {
             out.print(times.tables());
         }
-        return reporter.sum() ? 0 : 1;
+        if (!reporter.sum()) {
+            return 1;
+        }
+        Optional<String> missing = options.missing(reporter.results());
+        missing.ifPresent(line -> System.err.println("proglog test: " + line));
+        return missing.isPresent() ? 2 : 0;
     }
 }

@@ -84,6 +84,34 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
         };
     }
 
+    /// A line for the user if no test has passed, or none of something that was named.
+    Optional<String> missing(List<ClassResult> results) {
+        List<TestClass> ran =
+                results.stream()
+                        .filter(result -> result.passed() > 0)
+                        .map(ClassResult::test)
+                        .toList();
+        List<String> idle =
+                names.stream()
+                        .filter(name ->
+                                ran.stream()
+                                        .noneMatch(test ->
+                                                test.isCalled(name)
+                                                        || test.module().isCalled(name)))
+                        .toList();
+        if (!ran.isEmpty() && idle.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "no test ran%s%s%s"
+                        .formatted(
+                                idle.isEmpty() ? "" : " of " + String.join(", ", idle),
+                                withSlow ? "" : "; --slow adds those that take minutes",
+                                scope == Scope.COURSE
+                                        ? "; --all adds those that need more than a JDK"
+                                        : ""));
+    }
+
     /// The classes to run, of all that there are. Fails with a line for the user.
     List<TestClass> choose(List<Module> modules) {
         if (names.isEmpty()) {

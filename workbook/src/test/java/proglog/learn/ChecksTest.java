@@ -218,5 +218,7 @@ final class ChecksTest {
         assertThat(toy.learn("start", "2"))
                 .isEqualTo("2\nlearn: there is no chapter '2'; there are 3\n");
         assertThat(toy.learn("chekc")).startsWith("2\nlearn: unknown command 'chekc'");
+        assertThat(toy.learn("check", "3.1", "3.2"))
+                .startsWith("2\nlearn: '3.2' is one word too many");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,24 @@ final class OptionsTest {
         assertThat(Options.parse(new String[] {"--rest"}).selection(tool)).isEqualTo(Selection.ALL);
         assertThat(Options.parse(new String[] {"--all"}).selection(chapter))
                 .isEqualTo(Selection.ALL);
+    }
+
+    @Test
+    void aRunWithoutATestIsNoSuccess() {
+        Options two = Options.parse(new String[] {"OptionsTest", "StageTest"});
+        List<TestClass> tests = two.choose(MODULES);
+
+        assertThat(two.missing(List.of(result(tests.get(0), 1), result(tests.get(1), 1))))
+                .isEmpty();
+        assertThat(
+                        two.missing(List.of(result(tests.get(0), 1), result(tests.get(1), 0)))
+                                .orElseThrow())
+                .startsWith("no test ran of StageTest; --slow adds");
+        assertThat(Options.parse(new String[0]).missing(List.of())).isPresent();
+    }
+
+    private static ClassResult result(TestClass test, int passed) {
+        return new ClassResult(test, passed, List.of(), List.of(), Duration.ZERO, Duration.ZERO);
     }
 
     @ParameterizedTest

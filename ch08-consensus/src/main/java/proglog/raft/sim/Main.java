@@ -39,20 +39,20 @@ public final class Main {
     }
 
     static int run(List<String> arguments, PrintStream out) throws IOException {
-        String seeds = "0..9999";
+        Optional<String> seeds = Optional.empty();
         Optional<Path> page = Optional.empty();
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             String argument = rest.next();
             if (argument.equals("--page") && rest.hasNext()) {
                 page = Optional.of(Path.of(rest.next()));
-            } else if (SEEDS.matcher(argument).matches()) {
-                seeds = argument;
+            } else if (seeds.isEmpty() && SEEDS.matcher(argument).matches()) {
+                seeds = Optional.of(argument);
             } else {
                 out.println(USAGE);
                 return 2;
             }
         }
-        return look(seeds, page, out);
+        return look(seeds.orElse("0..9999"), page, out);
     }
 
     private static int look(String seeds, Optional<Path> page, PrintStream out) throws IOException {
@@ -61,6 +61,10 @@ public final class Main {
         long first = Long.parseLong(range.group(1));
         boolean isOne = range.group(2) == null;
         long last = isOne ? first : Long.parseLong(range.group(2));
+        if (last < first) {
+            out.printf("%s has no seed: the lower one comes first%n", seeds);
+            return 2;
+        }
         Optional<FailedRun> mistake = new SeedRange(first, last).findMistake();
         if (mistake.isPresent()) {
             Story story = Story.of(mistake.get());
@@ -73,6 +77,9 @@ public final class Main {
             write(Simulation.tell(first, SHOWN), page);
         }
         out.println((isOne ? "" : (last - first + 1) + " simulations: ") + "nothing went wrong");
+        if (!isOne && page.isPresent()) {
+            out.println("no page is written: it tells of a mistake, or of one seed");
+        }
         return 0;
     }
 

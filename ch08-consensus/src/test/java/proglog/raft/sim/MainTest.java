@@ -18,6 +18,12 @@ final class MainTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     @Test
+    void refusesSeedsThatWouldNotBeRun() throws IOException {
+        assertThat(run("9..3")).isEqualTo(2);
+        assertThat(run("1", "2")).isEqualTo(2);
+    }
+
+    @Test
     void tellsHowOneRunBegins(@TempDir Path folder) throws IOException {
         Path page = folder.resolve("story.html");
 
