@@ -2,7 +2,6 @@ package proglog.grpc;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.function.Function;
 import proglog.Bytes;
 import proglog.LogRecord;
@@ -14,33 +13,50 @@ final class RecordPrinter {
 
     private static final Bytes LINE_FEED = Bytes.utf8("\n");
 
-    private final RecordTemplate template;
+    private final Layout layout;
     private final OutputStream out;
     private final byte[] buffer = new byte[BUFFER];
     private int used; // bytes used in the buffer
 
-    RecordPrinter(RecordTemplate template, OutputStream out) {
-        this.template = template;
+    /// Puts the text of a record into a printer.
+    private interface Layout {
+        void print(LogRecord record, RecordPrinter printer) throws IOException;
+    }
+
+    private RecordPrinter(Layout layout, OutputStream out) {
+        this.layout = layout;
         this.out = out;
     }
 
+    RecordPrinter(RecordTemplate template, OutputStream out) {
+        this((record, printer) -> printer.fill(template, record), out);
+    }
+
     RecordPrinter(ConsumeOptions.Format format, OutputStream out) {
-        this(
-                new RecordTemplate(
-                        List.of(
-                                switch (format) {
-                                    case raw -> LogRecord::value;
-                                    case json -> RecordJson::encoded;
-                                    case readable -> RecordJson::readable;
-                                },
-                                _ -> LINE_FEED)),
-                out);
+        this((record, printer) -> printer.line(format, record), out);
     }
 
     void print(LogRecord record) throws IOException {
+        layout.print(record, this);
+    }
+
+    private void fill(RecordTemplate template, LogRecord record) throws IOException {
         for (Function<LogRecord, Bytes> part : template.parts()) {
             put(part.apply(record));
         }
+    }
+
+    private void line(ConsumeOptions.Format format, LogRecord record) throws IOException {
+        switch (format) {
+            case raw -> put(record.value());
+            case json -> put(RecordJson.encoded(record));
+            case readable -> {
+                for (Bytes piece : RecordJson.readablePieces(record)) {
+                    put(piece);
+                }
+            }
+        }
+        put(LINE_FEED);
     }
 
     private void put(Bytes text) throws IOException {

@@ -36,7 +36,7 @@ final class AppendRoute {
         }
         Optional<JsonNode> body = ConsoleJson.object(request.body());
         JsonNode value = body.map(json -> json.path("value")).orElse(null);
-        int copies = body.map(json -> json.path("copies").asInt(1)).orElse(0);
+        int copies = body.map(json -> copies(json.path("copies"))).orElse(0);
         if (value == null || !value.isString() || copies < 1 || copies > MAX_COPIES) {
             return Response.error(
                     400, "value is a text, copies a number from 1 to %s".formatted(MAX_COPIES));
@@ -47,6 +47,11 @@ final class AppendRoute {
         } catch (IllegalArgumentException tooLarge) {
             return Response.error(413, String.valueOf(tooLarge.getMessage()));
         }
+    }
+
+    // 0 for what is no whole number: Jackson would round it, or take the default.
+    private static int copies(JsonNode given) {
+        return given.isMissingNode() ? 1 : given.isInt() ? given.intValue() : 0;
     }
 
     private Appended append(Batch batch) {

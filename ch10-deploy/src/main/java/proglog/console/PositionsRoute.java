@@ -8,6 +8,7 @@ import java.util.function.Function;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.OffsetRange;
 import proglog.http.Request;
 import proglog.http.Response;
 
@@ -23,7 +24,7 @@ final class PositionsRoute {
 
     /// @param name the consumer's name
     /// @param position the offset of the record that it reads next
-    /// @param lag how many records follow from there on
+    /// @param lag how many records the log has from there on
     private record Position(String name, long position, long lag) {}
 
     /// @param isKnown false while the cluster has no majority to ask
@@ -52,11 +53,18 @@ final class PositionsRoute {
     }
 
     private Consumers consumers(Map<String, Long> saved) {
-        long next = log.offsets().next(); // read afterwards: no consumer is ahead of it
+        OffsetRange there = log.offsets(); // read afterwards: no consumer is ahead of it
         List<Position> most =
                 saved.entrySet().stream()
                         .map(one ->
-                                new Position(one.getKey(), one.getValue(), next - one.getValue()))
+                                new Position(
+                                        one.getKey(),
+                                        one.getValue(),
+                                        there.next()
+                                                - Math.clamp(
+                                                        one.getValue(),
+                                                        there.first(),
+                                                        there.next())))
                         .sorted(
                                 Comparator.comparingLong(Position::lag)
                                         .reversed()

@@ -29,7 +29,7 @@ record RecordQuery(
                 one(query, "before", "next"),
                 Bytes.utf8(one(query, "contains", "")),
                 count(one(query, "count", "")),
-                one(query, "fresh", "false").equals("true"),
+                isFresh(one(query, "fresh", "false")),
                 zone(one(query, "zone", "")));
     }
 
@@ -40,6 +40,13 @@ record RecordQuery(
         }
         String text = given.getFirst().strip();
         return text.isEmpty() ? fallback : given.getFirst();
+    }
+
+    private static boolean isFresh(String text) {
+        if (!text.matches("true|false")) {
+            throw new IllegalArgumentException("fresh is true or false");
+        }
+        return text.equals("true");
     }
 
     private static int count(String text) {

@@ -1,14 +1,15 @@
 package proglog.console;
 
-import java.io.ByteArrayOutputStream;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.grpc.LogPlace;
 import proglog.grpc.RecordJson;
+import proglog.grpc.WholeNumbers;
 import proglog.http.Request;
 import proglog.http.Response;
 
@@ -16,10 +17,11 @@ import proglog.http.Response;
 final class RecordRoutes {
 
     private static final int SHOWN_BYTES = 4096;
-    private static final int MAX_FILE_BYTES = 64 * 1024 * 1024;
+    private static final Bytes LINE_FEED = Bytes.utf8("\n");
 
     private final CommitLog log;
     private final RecordSearch search;
+    private final ReadPermits permits = new ReadPermits();
 
     /// @param first the lowest readable offset
     /// @param next one past the highest readable offset
@@ -37,9 +39,15 @@ final class RecordRoutes {
     Response read(Request request) {
         try {
             RecordQuery query = RecordQuery.of(request);
-            return LogResponses.answer(() -> page(search.find(query)));
+            return LogResponses.answer(() -> page(query));
         } catch (IllegalArgumentException mistake) {
             return Response.error(400, String.valueOf(mistake.getMessage()));
+        }
+    }
+
+    private Page page(RecordQuery query) {
+        try (ReadPermits.Permit _ = permits.acquire()) {
+            return page(search.find(query));
         }
     }
 
@@ -58,10 +66,9 @@ final class RecordRoutes {
         List<Long> offsets = offsets(request);
         return offsets.size() == 1
                 ? LogResponses.respond(() ->
-                        file(
-                                "application/octet-stream",
-                                "record-" + offsets.getFirst(),
-                                log.read(offsets.getFirst()).value()))
+                        new RecordFile(log, permits, offsets, record -> List.of(record.value()))
+                                .response(
+                                        "application/octet-stream", "record-" + offsets.getFirst()))
                 : Response.error(400, "offset is the offset of a record");
     }
 
@@ -71,33 +78,25 @@ final class RecordRoutes {
         List<Long> offsets = offsets(request);
         return offsets.isEmpty()
                 ? Response.error(400, "offset is the offset of a record")
-                : LogResponses.respond(() -> download(offsets));
+                : LogResponses.respond(() ->
+                        new RecordFile(log, permits, offsets, RecordRoutes::line)
+                                .response("application/x-ndjson", "records.jsonl"));
     }
 
-    private Response download(List<Long> offsets) {
-        ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        for (long offset : offsets) {
-            LogRecord record = log.read(offset);
-            lines.writeBytes(RecordJson.readable(record).toByteArray());
-            lines.write('\n');
-            if (lines.size() > MAX_FILE_BYTES) {
-                return Response.error(413, "these records are too large for one file");
-            }
-        }
-        return file("application/x-ndjson", "records.jsonl", Bytes.wrap(lines.toByteArray()));
-    }
-
-    // Values come from clients: a browser must save them, never show them as a page of this site.
-    private static Response file(String type, String name, Bytes content) {
-        return new Response(200, Map.of("content-type", type), content)
-                .with("content-disposition", "attachment; filename=\"" + name + "\"");
+    private static Iterable<Bytes> line(LogRecord record) {
+        return () ->
+                Stream.concat(
+                                StreamSupport.stream(
+                                        RecordJson.readablePieces(record).spliterator(), false),
+                                Stream.of(LINE_FEED))
+                        .iterator();
     }
 
     /// The given offsets; none if one of them is invalid.
     private static List<Long> offsets(Request request) {
         List<String> given = request.query().getOrDefault("offset", List.of());
         return given.stream().allMatch(LogPlace::isOffset)
-                ? given.stream().map(Long::valueOf).toList()
+                ? given.stream().map(WholeNumbers::ungrouped).map(Long::valueOf).toList()
                 : List.of();
     }
 }

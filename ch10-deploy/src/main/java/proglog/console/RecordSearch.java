@@ -90,17 +90,25 @@ final class RecordSearch {
         return new Found(found, offset, end);
     }
 
+    // Knuth, Morris and Pratt: the time grows with the sum of the two lengths, not their product.
     static boolean contains(Bytes value, Bytes part) {
-        int last = value.length() - part.length();
-        for (int at = 0; at <= last; at++) {
-            int same = 0;
-            while (same < part.length() && value.byteAt(at + same) == part.byteAt(same)) {
-                same++;
-            }
-            if (same == part.length()) {
-                return true;
-            }
+        int[] borders = new int[part.length()];
+        for (int at = 1; at < part.length(); at++) {
+            borders[at] = matched(part, borders, borders[at - 1], part.byteAt(at));
         }
-        return false;
+        int same = 0;
+        for (int at = 0; at < value.length() && same < part.length(); at++) {
+            same = matched(part, borders, same, value.byteAt(at));
+        }
+        return same == part.length();
+    }
+
+    // How many bytes of `part` match after `next`, if `before` did before it.
+    private static int matched(Bytes part, int[] borders, int before, byte next) {
+        int same = before;
+        while (same > 0 && part.byteAt(same) != next) {
+            same = borders[same - 1];
+        }
+        return part.byteAt(same) == next ? same + 1 : 0;
     }
 }

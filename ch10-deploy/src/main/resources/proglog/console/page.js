@@ -23,6 +23,8 @@ export function make(tag, className, value) {
 
 export const whole = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 export const clock = (millis) => new Date(millis).toLocaleTimeString('en-GB');
+// The year comes first, so that the fields for a time read it again.
+export const dayAndClock = (millis) => `${new Date(millis).toLocaleDateString('sv-SE')} ${clock(millis)}`;
 export const seconds = (millis) => (millis / 1000).toFixed(1) + ' s';
 
 export function bytes(count) {

@@ -1,5 +1,5 @@
 // Records in lists, and one of them in full.
-import { $, ask, bytes, clock, make, report, save, size, text, whole } from './page.js';
+import { $, ask, bytes, clock, dayAndClock, make, report, save, size, text, whole } from './page.js';
 import { layOut } from './layout.js';
 
 const shown = new WeakMap(); // the record of each list item
@@ -34,7 +34,7 @@ async function show(one) {
   text($('record-title'), `Record ${whole.format(one.offset)}`);
   text($('record-value'), '');
   $('record-save').disabled = true;
-  const about = `${size(one.bytes)}, appended ${new Date(one.at).toLocaleString('en-GB')}`;
+  const about = `${size(one.bytes)}, appended ${dayAndClock(one.at)}`;
   text($('record-about'), about);
   if (!sheet.open) sheet.showModal();
   await report($('record-about'), async () => {

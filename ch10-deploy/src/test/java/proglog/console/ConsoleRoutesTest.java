@@ -218,7 +218,7 @@ final class ConsoleRoutesTest {
                 "?from=a&count=1",
                 "?from=9999999999999999999&count=1",
                 "?from=0&count=101",
-                "?from=yesterday&count=1",
+                "?from=2026-02-30&count=1",
                 "?from=first&before=soon&count=1",
                 "?from=10m&count=1&zone=Nowhere",
                 "?from=0&from=1&count=1"

@@ -32,6 +32,13 @@ final class PositionsRouteTest {
     }
 
     @Test
+    void showsNoNegativeLag() {
+        Response answer = new PositionsRoute(_ -> Map.of("a", 9L), log).read(REQUEST);
+
+        assertThat(answer.body().toUtf8()).contains("\"position\":9,\"lag\":0");
+    }
+
+    @Test
     void saysThatThereIsNoMajority() {
         PositionsRoute route =
                 new PositionsRoute(

@@ -1,0 +1,79 @@
+package proglog.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import proglog.Bytes;
+import proglog.InMemoryLog;
+import proglog.http.Caller;
+import proglog.http.Request;
+import proglog.http.Response;
+
+/// What the console does with large records and odd numbers.
+final class RecordLimitsTest {
+
+    private static final int MIB = 1024 * 1024;
+
+    private final InMemoryLog log = new InMemoryLog();
+
+    @Test
+    void sendsAFileInSmallPieces() throws IOException, InterruptedException {
+        log.append(Bytes.wrap(new byte[MIB]));
+        IntSummaryStatistics pieces = new IntSummaryStatistics();
+
+        download(List.of("0")).stream()
+                .orElseThrow()
+                .writeTo(piece -> pieces.accept(piece.length()));
+
+        assertThat(pieces.getSum()).isBetween(6L * MIB, 6L * MIB + 100);
+        assertThat(pieces.getMax()).isLessThan(MIB / 2);
+    }
+
+    @Test
+    void refusesAFileOverTheLimitBeforeItBegins() {
+        log.append(Bytes.wrap(new byte[MIB]));
+
+        assertThat(download(Collections.nCopies(65, "0")).status()).isEqualTo(413);
+        assertThat(download(List.of("0", "1")).status()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.5", "4294967297", "\"many\"", "true"})
+    void refusesCopiesThatAreNoWholeNumber(String copies) {
+        Bytes body = Bytes.utf8("{\"value\":\"a\",\"copies\":%s}".formatted(copies));
+        var request =
+                new Request(
+                        "POST",
+                        "/console/records",
+                        Map.of(),
+                        Map.of("content-type", List.of("application/json")),
+                        body,
+                        Caller.UNKNOWN);
+
+        assertThat(new AppendRoute(log).append(request).status()).isEqualTo(400);
+        assertThat(log.offsets().isEmpty()).isTrue();
+    }
+
+    @Test
+    void findsATextThatOverlapsItself() {
+        assertThat(RecordSearch.contains(Bytes.utf8("aabaabaaab"), Bytes.utf8("aabaaab"))).isTrue();
+        assertThat(RecordSearch.contains(Bytes.utf8("aabaabaab"), Bytes.utf8("aabaaab"))).isFalse();
+    }
+
+    private Response download(List<String> offsets) {
+        return new RecordRoutes(log)
+                .download(
+                        new Request(
+                                "GET",
+                                "/console/download",
+                                Map.of("offset", offsets),
+                                Bytes.EMPTY));
+    }
+}
