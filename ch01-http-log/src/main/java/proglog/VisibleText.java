@@ -7,6 +7,19 @@ public final class VisibleText {
 
     private VisibleText() {}
 
+    /// `text` as one line that controls no terminal. Quotes and backslashes stay as they are.
+    public static String line(String text) {
+        StringBuilder line = new StringBuilder();
+        for (int c : text.codePoints().toArray()) {
+            if (isVisible(c)) {
+                line.appendCodePoint(c);
+            } else {
+                append(line, c);
+            }
+        }
+        return line.toString();
+    }
+
     /// Appends the character `c` to `text`. One that is invisible, ends the line or controls a
     /// terminal is written as its number; a quote and a backslash get a backslash.
     public static void append(StringBuilder text, int c) {

@@ -67,7 +67,7 @@ public final class ClusterBench implements Callable<Integer> {
     /// Runs the command.
     public static void main(String[] args) {
         Logging.toStandardError();
-        System.exit(new CommandLine(new ClusterBench()).execute(args));
+        System.exit(new CommandLine(new ClusterBench()).setExpandAtFiles(false).execute(args));
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class CompareBench implements Callable<Integer> {
     /// Runs the command.
     public static void main(String[] args) {
         Logging.toStandardError();
-        System.exit(new CommandLine(new CompareBench()).execute(args));
+        System.exit(new CommandLine(new CompareBench()).setExpandAtFiles(false).execute(args));
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class RpcBench implements Callable<Integer> {
     /// Runs the command.
     public static void main(String[] args) {
         Logging.toStandardError();
-        System.exit(new CommandLine(new RpcBench()).execute(args));
+        System.exit(new CommandLine(new RpcBench()).setExpandAtFiles(false).execute(args));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class StorageBench implements Callable<Integer> {
     /// Runs the command.
     public static void main(String[] args) {
         Logging.toStandardError();
-        System.exit(new CommandLine(new StorageBench()).execute(args));
+        System.exit(new CommandLine(new StorageBench()).setExpandAtFiles(false).execute(args));
     }
 
     @Override

@@ -13,6 +13,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import proglog.OffsetRange;
+import proglog.StandardOutput;
+import proglog.VisibleText;
 
 /// `proglog log dump|verify <dir>`: shows the content of a log's files, and verifies it.
 @Command(
@@ -37,7 +39,9 @@ public final class LogCommand {
 
     /// The command, also for use as a subcommand.
     public static CommandLine commandLine() {
-        return new CommandLine(new LogCommand()).setCaseInsensitiveEnumValuesAllowed(true);
+        return new CommandLine(new LogCommand())
+                .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true);
     }
 
     /// The arguments of both commands.
@@ -76,13 +80,30 @@ public final class LogCommand {
                                 filter.range(),
                                 quiet ? report : new VerificationProgress(report, err));
                 report.end(verification);
+                if (filter.frames()) { // the result of verify is its exit code
+                    StandardOutput.requireWritten(out);
+                }
+                if (findsNothing(filter.range(), verification)) {
+                    err.println("the log has no record between --from and --to");
+                    return CommandLine.ExitCode.USAGE;
+                }
                 return exitCode(verification.verdict());
             } catch (IOException failure) {
-                err.println("%s cannot be read: %s".formatted(directory, explain(failure)));
+                err.println(
+                        "%s cannot be read: %s"
+                                .formatted(
+                                        VisibleText.line(directory.toString()), explain(failure)));
                 return UNREADABLE;
             } finally {
                 out.flush();
             }
+        }
+
+        private static boolean findsNothing(OffsetRange asked, Verification verification) {
+            OffsetRange there = verification.offsets();
+            return !asked.equals(Verification.ALL)
+                    && verification.verdict() == Verification.Verdict.WHOLE
+                    && (asked.first() >= there.next() || asked.next() <= there.first());
         }
 
         private String explain(IOException failure) {
@@ -113,8 +134,8 @@ public final class LogCommand {
             exitCodeList = {
                 "0:no damage; leftovers of a crash, such as a torn tail, are reported",
                 "1:damage found",
-                "2:wrong usage",
-                "3:something cannot be read"
+                "2:wrong usage, or the log has none of these offsets",
+                "3:something cannot be read, or the output cannot be written"
             },
             footerHeading = "%nExamples:%n",
             footer = {

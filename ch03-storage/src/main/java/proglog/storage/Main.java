@@ -62,7 +62,7 @@ public final class Main implements Callable<Integer> {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new Main());
+        return new CommandLine(new Main()).setExpandAtFiles(false);
     }
 
     @Override

@@ -73,6 +73,8 @@ final class LogCommandTest {
         assertThat(err).contains("Unknown options: '--ouput'", "Possible solutions: --output");
         assertThat(run("dump", "--from", 5, "--to", 4, log.directory())).isEqualTo(2);
         assertThat(err).contains("--from 5 --to 4 is not a range of offsets");
+        assertThat(run("dump", "--from", 5000, log.directory())).isEqualTo(2);
+        assertThat(err).contains("the log has no record between --from and --to");
     }
 
     @Test

@@ -8,6 +8,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import proglog.LogCursor;
 import proglog.OffsetRange;
+import proglog.StandardOutput;
 
 /// `proglog consume`: prints records from an offset or a time on; with `--follow` it waits for
 /// more. Chapter 10 extends it by consumers with a name.
@@ -19,8 +20,8 @@ import proglog.OffsetRange;
                         + " the followers, and switches to another node when one fails.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all requested records are printed",
-            "1:the log cannot be reached, or cannot read now",
+            "0:all requested records are printed, or the reader of the output has left",
+            "1:the log cannot be reached or cannot read now, or the output cannot be written",
             "2:wrong usage",
             "4:not permitted",
             "5:the log does not have that offset",
@@ -50,6 +51,10 @@ public class ConsumeCommand implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         try (OutputStream out = terminal.out()) {
             print(options, out);
+        } catch (IOException failure) {
+            if (!StandardOutput.isClosedPipe(failure)) {
+                throw failure;
+            }
         }
         return ExitCode.OK;
     }

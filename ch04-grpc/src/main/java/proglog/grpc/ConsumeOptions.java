@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import proglog.CommitLog;
 import proglog.LogCursor;
+import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 
@@ -37,12 +38,14 @@ public final class ConsumeOptions {
                 paramLabel = "<time>",
                 converter = PastTime.class,
                 description =
-                        "Begin with the first record appended at this time or later: 10m, 2h or 3d"
-                                + " ago, 08:30, 2026-11-20, '2026-11-20 08:30'.")
+                        "Begin with the first record appended at this time or later: 10m, 1h30m or"
+                            + " 3d ago, 8:30, today, yesterday, 2026-11-20, '2026-11-20 08:30', or"
+                            + " seconds or milliseconds since 1970.")
         private Optional<Instant> time = Optional.empty();
 
         @Option(
                 names = "--tail",
+                converter = WholeNumbers.Count.class,
                 paramLabel = "<n>",
                 description = "Begin with the last <n> records.")
         private Optional<Long> last = Optional.empty();
@@ -93,6 +96,7 @@ public final class ConsumeOptions {
 
     @Option(
             names = "--count",
+            converter = WholeNumbers.Count.class,
             paramLabel = "<n>",
             description = "Stop after this many records. Default: at the end of the log.")
     private long count = Long.MAX_VALUE;
@@ -143,9 +147,15 @@ public final class ConsumeOptions {
                         .map(template -> new RecordPrinter(template, out))
                         .orElseGet(() -> new RecordPrinter(format(), out));
         long end = follows ? Long.MAX_VALUE : there.next();
+        Instant since = start.time.orElse(Instant.MIN); // may lie ahead, with --follow
         try {
-            for (long offset = first; offset < end && offset - first < count; offset++) {
-                printer.print(cursor.next());
+            long printed = 0;
+            for (long offset = first; offset < end && printed < count; offset++) {
+                LogRecord record = cursor.next();
+                if (!record.appendedAt().isBefore(since)) {
+                    printer.print(record);
+                    printed++;
+                }
                 if (!cursor.isReady()) {
                     printer.flush();
                     written.run();

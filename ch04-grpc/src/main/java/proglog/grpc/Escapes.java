@@ -2,12 +2,12 @@ package proglog.grpc;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import proglog.Bytes;
 
 /// Reads what cannot be typed: `\n`, `\r`, `\t`, `\0`, `\\`, and `\x1f` for any byte.
 final class Escapes {
 
-    private static final int HEX = 16;
     private static final int HEX_DIGITS = 2;
 
     private Escapes() {}
@@ -37,7 +37,7 @@ final class Escapes {
 
     private static int hex(String text, int at) {
         try {
-            return Integer.parseUnsignedInt(text, at, at + HEX_DIGITS, HEX);
+            return HexFormat.fromHexDigits(text, at, at + HEX_DIGITS);
         } catch (IndexOutOfBoundsException | NumberFormatException _) {
             throw unknown(text);
         }

@@ -18,7 +18,9 @@ import proglog.Bytes;
 final class LineReader {
 
     private static final int BLOCK = 1024 * 1024;
-    private static final int LONGEST = 1 << 30;
+
+    /// The longest value that a server takes.
+    static final int LONGEST = 16 * 1024 * 1024;
 
     /// The most lines returned at once.
     private static final int MOST = 10_000;
@@ -48,18 +50,28 @@ final class LineReader {
     }
 
     /// The next line and those already read after it, about a MiB at most; empty at the end of the
-    /// stream. The last line needs no line feed.
+    /// stream. The last line needs no line feed. A line that is longer than [#LONGEST] is refused
+    /// with an `IllegalArgumentException`, after the lines before it, and is not read to its end.
     List<Bytes> next() throws IOException {
-        while (!findFeed() && !isOver) {
+        while (!findFeed() && !isOver && feed - start <= LONGEST) {
             fill();
         }
+        if (feed - start > LONGEST) {
+            throw tooLong();
+        }
+        int first = start;
         List<Bytes> lines = new ArrayList<>();
-        while (start < end && (findFeed() || isOver) && fits(lines)) {
+        while (start < end && (findFeed() || isOver) && fits(lines, first)) {
             lines.add(Bytes.wrap(block, start, feed - start));
             start = Math.min(feed + feedBytes.length, end);
             feed = start;
         }
         return lines;
+    }
+
+    /// The refusal of a value that is longer than [#LONGEST].
+    static IllegalArgumentException tooLong() {
+        return new IllegalArgumentException("it is over the limit of %s bytes".formatted(LONGEST));
     }
 
     private boolean findFeed() {
@@ -95,10 +107,11 @@ final class LineReader {
         return ((zeroWhereFeed - ONES) & ~zeroWhereFeed & HIGH_BITS) != 0;
     }
 
-    private boolean fits(List<Bytes> lines) {
+    private boolean fits(List<Bytes> lines, int first) {
         return lines.isEmpty()
                 || (lines.size() < MOST
                         && feed - start <= LONG
+                        && start - first < BLOCK
                         && lines.getLast().length() <= LONG);
     }
 
@@ -106,10 +119,8 @@ final class LineReader {
     private void fill() throws IOException {
         if (end == block.length) {
             int begun = end - start;
-            if (begun > LONGEST / 2) {
-                throw new IOException("a line is longer than %s bytes".formatted(begun));
-            }
-            block = Arrays.copyOfRange(block, start, start + Math.max(BLOCK, 2 * begun));
+            int size = Math.min(Math.max(BLOCK, 2 * begun), LONGEST + feedBytes.length + BLOCK);
+            block = Arrays.copyOfRange(block, start, start + size);
             feed -= start;
             start = 0;
             end = begun;

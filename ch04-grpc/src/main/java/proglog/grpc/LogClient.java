@@ -1,6 +1,5 @@
 package proglog.grpc;
 
-import java.io.IOException;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -9,6 +8,7 @@ import picocli.CommandLine.ParseResult;
 import proglog.CorruptLogException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OutcomeUnknownException;
+import proglog.VisibleText;
 
 /// `proglog produce|consume|offsets|health`: the command-line client of a remote log.
 @Command(
@@ -35,7 +35,7 @@ public final class LogClient {
     /// The commands, also for use below a larger one. Each connects as its `channels` say.
     public static CommandLine commandLine(
             Supplier<? extends ChannelOptions> channels, Terminal terminal) {
-        return WholeNumbers.in(
+        return CommandLines.standard(
                         new CommandLine(new LogClient())
                                 .addSubcommand(new ProduceCommand(channels.get(), terminal))
                                 .addSubcommand(new ConsumeCommand(channels.get(), terminal))
@@ -46,11 +46,8 @@ public final class LogClient {
     }
 
     private static int explain(Exception failure, CommandLine command, ParseResult parsed) {
-        int exitCode = exitCode(failure);
-        if (exitCode != ExitCode.OK) {
-            command.getErr().println("proglog: " + failure.getMessage());
-        }
-        return exitCode;
+        command.getErr().println(VisibleText.line("proglog: " + failure.getMessage()));
+        return exitCode(failure);
     }
 
     /// The exit code of a command that ends with `failure`.
@@ -61,8 +58,6 @@ public final class LogClient {
             case OffsetOutOfRangeException _ -> OUT_OF_RANGE;
             case CorruptLogException _ -> CORRUPT;
             case IllegalArgumentException _ -> ExitCode.USAGE;
-            // The reader of our output, such as `head`, has ended.
-            case IOException end when "Broken pipe".equals(end.getMessage()) -> ExitCode.OK;
             default -> NOTHING_HAPPENED;
         };
     }

@@ -8,6 +8,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import proglog.StandardOutput;
 
 /// `proglog offsets`: which offsets can be read.
 @Command(
@@ -19,7 +20,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:printed",
-            "1:the log cannot be reached",
+            "1:the log cannot be reached, or the output cannot be written",
             "2:wrong usage",
             "4:not permitted"
         },
@@ -41,7 +42,7 @@ public final class OffsetsCommand implements Callable<Integer> {
         try (LogConnection connection = server.connect()) {
             PrintWriter out = spec.commandLine().getOut();
             out.println(connection.offsets());
-            out.flush();
+            StandardOutput.requireWritten(out);
             return ExitCode.OK;
         }
     }

@@ -1,45 +1,22 @@
 package proglog.grpc;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.TemporalAccessor;
-import java.time.temporal.TemporalQueries;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Reads a time in the past as people type it: `10m`, `08:30`, `2026-11-20`, `2026-11-20 08:30`,
-/// `2026-11-20T08:30:00Z`. Without a zone, it is the one of this machine.
+/// Reads a time in the past as people type it: `1h30m`, `8:30`, `today`, `2026-11-20 08:30`,
+/// `2026-11-20T08:30:00Z`, or seconds or milliseconds since 1970. Without a zone, it is the one of
+/// this machine.
 public final class PastTime implements ITypeConverter<Instant> {
 
-    private static final Pattern AGO = Pattern.compile("(\\d{1,9})(s|m|h|d|w)");
-    private static final Map<String, Duration> UNITS =
-            Map.of(
-                    "s", Duration.ofSeconds(1),
-                    "m", Duration.ofMinutes(1),
-                    "h", Duration.ofHours(1),
-                    "d", Duration.ofDays(1),
-                    "w", Duration.ofDays(7));
-
-    // A date, a time of the day or both; the zone may be left out.
-    private static final DateTimeFormatter WRITTEN =
-            new DateTimeFormatterBuilder()
-                    .parseCaseInsensitive()
-                    .appendPattern("[uuuu-MM-dd]['T'][ ]")
-                    .appendOptional(DateTimeFormatter.ISO_LOCAL_TIME)
-                    .appendPattern("[ ][XXX][X]")
-                    .toFormatter(Locale.ROOT);
+    private static final Pattern SINCE_1970 = Pattern.compile("@?(?:(\\d{10})|(\\d{13}))");
+    private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
     /// For picocli.
     public PastTime() {}
@@ -63,39 +40,40 @@ public final class PastTime implements ITypeConverter<Instant> {
         return find(text, ZonedDateTime.now(zone))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                ("'%s' is not a time such as 10m, 2h, 3d, 08:30, 2026-11-20 or"
-                                                + " '2026-11-20 08:30'")
+                                ("'%s' is not a time such as 10m, 2h, 1h30m, 8:30, today,"
+                                     + " 2026-11-20 or '2026-11-20 08:30', or there is no such day"
+                                     + " or hour")
                                         .formatted(text)));
     }
 
     /// The time that `text` means at `now`; empty if it is none.
     static Optional<Instant> find(String text, ZonedDateTime now) {
-        Matcher ago = AGO.matcher(text.strip());
-        if (ago.matches()) {
-            Duration unit = UNITS.getOrDefault(ago.group(2), Duration.ZERO);
-            Instant time = now.toInstant().minus(unit.multipliedBy(Long.parseLong(ago.group(1))));
-            return Optional.of(time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time);
+        String time = text.strip();
+        Matcher count = SINCE_1970.matcher(time);
+        if (count.matches()) {
+            return since1970(count, now.toInstant());
         }
-        try {
-            return written(WRITTEN.parse(text.strip()), now);
-        } catch (DateTimeException _) {
-            return Optional.empty();
+        if (time.equalsIgnoreCase("now")) {
+            return Optional.of(now.toInstant());
         }
+        return TimeSpan.find(time.replaceFirst(" ago$", ""))
+                .map(span -> ago(span, now.toInstant()))
+                .or(() -> WrittenTime.find(time, now));
     }
 
-    private static Optional<Instant> written(TemporalAccessor text, ZonedDateTime now) {
-        Optional<LocalDate> date = Optional.ofNullable(text.query(TemporalQueries.localDate()));
-        Optional<LocalTime> time = Optional.ofNullable(text.query(TemporalQueries.localTime()));
-        if (date.isEmpty() && time.isEmpty()) {
-            return Optional.empty();
-        }
-        ZonedDateTime found =
-                date.orElse(now.toLocalDate())
-                        .atTime(time.orElse(LocalTime.MIDNIGHT))
-                        .atZone(
-                                Optional.ofNullable(text.query(TemporalQueries.zone()))
-                                        .orElse(now.getZone()));
-        boolean isYesterday = date.isEmpty() && found.isAfter(now);
-        return Optional.of((isYesterday ? found.minusDays(1) : found).toInstant());
+    // A number that would be in the future is something else, such as 2026112008.
+    private static Optional<Instant> since1970(Matcher count, Instant now) {
+        Instant time =
+                count.group(1) != null
+                        ? Instant.ofEpochSecond(Long.parseLong(count.group(1)))
+                        : Instant.ofEpochMilli(Long.parseLong(count.group(2)));
+        return Optional.of(time).filter(found -> found.isBefore(now.plus(CLOCK_SKEW)));
+    }
+
+    // No record is older than 1970.
+    private static Instant ago(Duration span, Instant now) {
+        return span.compareTo(Duration.between(Instant.EPOCH, now)) < 0
+                ? now.minus(span)
+                : Instant.EPOCH;
     }
 }

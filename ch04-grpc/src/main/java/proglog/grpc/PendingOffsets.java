@@ -1,11 +1,13 @@
 package proglog.grpc;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 
@@ -19,14 +21,58 @@ final class PendingOffsets {
 
     private final BlockingQueue<Receipt> waiting = new ArrayBlockingQueue<>(AHEAD);
     private final Receipt end = new Receipt(new CompletableFuture<>(), 0);
-    private volatile boolean isOver; // written by the printing thread
-    private long stored; // records; by the printing thread
+    private boolean isOver; // a send has failed; guarded by this
+    private boolean isSending; // guarded by this
+    private long stored; // records; by the printing thread, as the next
+    private long storedLater;
+
+    /// Sends `lines` and adds their results. Returns false, and sends nothing, once an earlier send
+    /// has failed. Whatever is sent, [#printTo] waits for its result.
+    boolean send(List<Bytes> lines, LogConnection.Sender sender) throws InterruptedException {
+        if (!beginSend()) {
+            return false;
+        }
+        try {
+            long bytes = lines.stream().mapToLong(line -> line.length() + 1L).sum();
+            for (CompletableFuture<OffsetRange> request : sender.send(lines)) {
+                add(request, bytes);
+                bytes = 0; // the first request counts for all
+            }
+        } finally {
+            if (endSend()) {
+                end();
+            }
+        }
+        return !hasFailed();
+    }
+
+    private synchronized boolean beginSend() {
+        isSending = !isOver;
+        return isSending;
+    }
+
+    // Returns whether the printing thread has stopped meanwhile, and so waits for the end mark.
+    private synchronized boolean endSend() {
+        isSending = false;
+        return isOver;
+    }
+
+    // Returns whether a send is under way, whose thread will mark the end.
+    private synchronized boolean stop() {
+        isOver = true;
+        return isSending;
+    }
+
+    /// Whether the printing thread has met a failure.
+    synchronized boolean hasFailed() {
+        return isOver;
+    }
 
     /// Adds the result of a send of `bytes` bytes; waits if too many are queued. Returns false once
     /// sending more is pointless.
     boolean add(CompletableFuture<OffsetRange> offsets, long bytes) throws InterruptedException {
         waiting.put(new Receipt(offsets, bytes));
-        return !isOver;
+        return !hasFailed();
     }
 
     /// Marks the end of the input.
@@ -39,12 +85,12 @@ final class PendingOffsets {
         waiting.put(new Receipt(CompletableFuture.failedFuture(reason), 0));
     }
 
-    /// Prints offsets until the end of the queue. After a failure it still prints sends that are
-    /// already complete, then throws the first failure, or an [OutcomeUnknownException] if any send
-    /// had one.
+    /// Prints offsets until the end of the queue. After a failure it still prints all that was
+    /// sent, then throws the first failure, or an [OutcomeUnknownException] if any send had one.
     void printTo(OffsetPrinter printer, ProgressBar progress)
             throws IOException, InterruptedException {
         Optional<Exception> failure = Optional.empty();
+        boolean awaitsEnd = true;
         Receipt next = waiting.take();
         while (!next.equals(end)) {
             try {
@@ -54,15 +100,16 @@ final class PendingOffsets {
                 OffsetRange offsets = next.offsets().get();
                 printer.print(offsets);
                 progress.add(offsets.size(), next.bytes());
-                stored += isOver ? 0 : offsets.size();
+                stored += failure.isEmpty() ? offsets.size() : 0;
+                storedLater += failure.isEmpty() ? 0 : offsets.size();
             } catch (ExecutionException failed) {
-                isOver = true;
+                awaitsEnd = failure.isEmpty() ? stop() : awaitsEnd;
                 failure = Optional.of(worse(failure, failed));
             }
             if (waiting.isEmpty()) {
                 printer.flush(); // the next line may not come for hours
             }
-            next = isOver ? Optional.ofNullable(waiting.poll()).orElse(end) : waiting.take();
+            next = awaitsEnd ? waiting.take() : Optional.ofNullable(waiting.poll()).orElse(end);
         }
         if (failure.isPresent()) {
             raise(failure.get());
@@ -72,6 +119,11 @@ final class PendingOffsets {
     /// How many records were appended before the first that was not. For the printing thread.
     long stored() {
         return stored;
+    }
+
+    /// How many records were appended after that one, because they were under way.
+    long storedLater() {
+        return storedLater;
     }
 
     private static Exception worse(Optional<Exception> before, ExecutionException failed) {

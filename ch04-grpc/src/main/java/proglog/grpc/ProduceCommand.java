@@ -1,17 +1,14 @@
 package proglog.grpc;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import proglog.Bytes;
-import proglog.OffsetRange;
+import proglog.OutcomeUnknownException;
+import proglog.StandardOutput;
 
 /// `proglog produce`: appends each line of its input as a record.
 @Command(
@@ -25,10 +22,10 @@ import proglog.OffsetRange;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all lines are appended",
+            "0:all lines are appended, also if their offsets could not be printed",
             "1:the log cannot be reached, or cannot append now: lines without an offset were not"
                     + " appended",
-            "2:wrong usage, or the log rejected a line",
+            "2:wrong usage, or a line was refused: exactly the lines before it are appended",
             "3:lines without an offset may or may not be appended",
             "4:not permitted"
         },
@@ -59,50 +56,83 @@ public final class ProduceCommand implements Callable<Integer> {
                 new ProgressBar(
                         spec.commandLine().getErr(), Terminal.isTerminal(2), options.size());
         PendingOffsets pending = new PendingOffsets();
+        DispensableOutput out = new DispensableOutput(terminal.out());
         try (LogConnection connection = server.connect();
-                OutputStream out = terminal.out()) {
-            LogConnection.Sender sender = connection.sender();
-            Thread lines =
-                    Thread.ofPlatform().daemon().name("lines").start(() -> send(sender, pending));
-            OffsetPrinter printer = options.printer(out);
-            try {
-                pending.printTo(printer, progress);
-            } catch (IllegalArgumentException reason) {
+                out) {
+            append(connection.sender(), pending, options.printer(out), progress);
+        } catch (IOException | RuntimeException failure) {
+            requireExplained(failure, pending, out);
+            if (failure instanceof IllegalArgumentException reason && pending.hasFailed()) {
                 throw options.refused(pending.stored() + 1, reason);
-            } finally {
-                lines.interrupt();
-                progress.end();
-                printer.end();
             }
+            throw failure;
         }
+        out.failure().filter(lost -> !StandardOutput.isClosedPipe(lost)).ifPresent(this::warn);
         return ExitCode.OK;
+    }
+
+    private void append(
+            LogConnection.Sender sender,
+            PendingOffsets pending,
+            OffsetPrinter printer,
+            ProgressBar progress)
+            throws IOException, InterruptedException {
+        Thread lines =
+                Thread.ofPlatform().daemon().name("lines").start(() -> send(sender, pending));
+        try {
+            pending.printTo(printer, progress);
+        } finally {
+            lines.interrupt();
+            progress.end();
+            printer.end();
+        }
+    }
+
+    // Every exit code but 3 promises that the caller can tell which lines the log has.
+    private void requireExplained(
+            Exception failure, PendingOffsets pending, DispensableOutput out) {
+        boolean isTold =
+                failure instanceof IllegalArgumentException // its message names the line
+                        || pending.stored() == 0
+                        || (options.printsOffsets() && out.failure().isEmpty());
+        if (isTold && pending.storedLater() == 0) {
+            return;
+        }
+        String rest =
+                failure instanceof OutcomeUnknownException
+                        ? "later ones may be"
+                        : pending.storedLater() == 0
+                                ? "no later one is"
+                                : "the next is not, and %s later ones are"
+                                        .formatted(pending.storedLater());
+        throw new OutcomeUnknownException(
+                "the first %s %ss are appended, %s: %s"
+                        .formatted(pending.stored(), options.unit(), rest, failure.getMessage()),
+                failure);
+    }
+
+    private void warn(IOException lost) {
+        spec.commandLine()
+                .getErr()
+                .println(
+                        "proglog: all %ss are appended, but their offsets could not be printed: %s"
+                                .formatted(options.unit(), lost.getMessage()));
     }
 
     // The outermost frame of its thread.
     private void send(LogConnection.Sender sender, PendingOffsets pending) {
         try {
             try {
-                options.sendLines(terminal.in(), lines -> send(lines, sender, pending));
+                options.sendLines(terminal.in(), lines -> pending.send(lines, sender));
                 sender.finish();
                 pending.end();
             } catch (IOException | RuntimeException failure) {
                 pending.fail(failure);
+            } catch (Error failure) { // the printing thread would wait for ever
+                pending.fail(new OutcomeUnknownException(failure.toString(), failure));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // the printing thread has failed
         }
-    }
-
-    private static boolean send(
-            List<Bytes> lines, LogConnection.Sender sender, PendingOffsets pending)
-            throws InterruptedException {
-        long bytes = lines.stream().mapToLong(line -> line.length() + 1L).sum();
-        for (CompletableFuture<OffsetRange> request : sender.send(lines)) {
-            if (!pending.add(request, bytes)) {
-                return false;
-            }
-            bytes = 0; // the first request counts for all
-        }
-        return true;
     }
 }

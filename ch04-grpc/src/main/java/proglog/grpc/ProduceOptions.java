@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -17,9 +18,6 @@ import proglog.Bytes;
 /// The options that say which lines a command appends, and how it prints their offsets. For one
 /// thread at a time.
 public final class ProduceOptions {
-
-    // More than any log takes, so that a huge file is refused and not cut.
-    private static final int MOST_BYTES = 32 * 1024 * 1024;
 
     private static final Bytes LINE_FEED = Bytes.utf8("\n");
 
@@ -105,18 +103,40 @@ public final class ProduceOptions {
         if (files.isEmpty()) {
             var _ = sendAll(standardInput, sender);
         }
-        boolean goesOn = true;
         for (Path file : files) {
-            try (InputStream in = Files.newInputStream(file)) {
-                goesOn = goesOn && sendAll(in, sender);
+            if (!sendAll(file, sender)) {
+                return;
             }
+        }
+    }
+
+    private boolean sendAll(Path file, LineSender sender) throws IOException, InterruptedException {
+        AtomicLong sent = new AtomicLong();
+        try (InputStream in = Files.newInputStream(file)) {
+            return sendAll(
+                    in,
+                    lines -> {
+                        sent.addAndGet(lines.size());
+                        return sender.send(lines);
+                    });
+        } catch (IllegalArgumentException reason) {
+            throw files.size() == 1
+                    ? reason
+                    : new IllegalArgumentException(
+                            "%s (%s %s of %s)"
+                                    .formatted(reason.getMessage(), unit(), sent.get() + 1, file),
+                            reason);
         }
     }
 
     private boolean sendAll(InputStream in, LineSender sender)
             throws IOException, InterruptedException {
         if (division.isWhole) {
-            return sender.send(List.of(Bytes.wrap(in.readNBytes(MOST_BYTES))));
+            byte[] whole = in.readNBytes(LineReader.LONGEST + 1);
+            if (whole.length > LineReader.LONGEST) {
+                throw LineReader.tooLong();
+            }
+            return sender.send(List.of(Bytes.wrap(whole)));
         }
         LineReader lines = new LineReader(in, division.delimiter.orElse(LINE_FEED));
         List<Bytes> next = lines.next();
@@ -131,11 +151,18 @@ public final class ProduceOptions {
 
     /// The failure of a command whose record was refused, counted from 1.
     public IllegalArgumentException refused(long number, IllegalArgumentException reason) {
-        boolean isLine = division.delimiter.isEmpty() && !division.isWhole;
         return new IllegalArgumentException(
-                "%s %s was refused: %s"
-                        .formatted(isLine ? "line" : "record", number, reason.getMessage()),
-                reason);
+                "%s %s was refused: %s".formatted(unit(), number, reason.getMessage()), reason);
+    }
+
+    /// What a message calls a record of the input.
+    String unit() {
+        return division.delimiter.isEmpty() && !division.isWhole ? "line" : "record";
+    }
+
+    /// Whether the output tells which records were appended.
+    boolean printsOffsets() {
+        return !format.equals(Optional.of(OffsetPrinter.Format.none));
     }
 
     /// Prints offsets to `out`, the standard output.

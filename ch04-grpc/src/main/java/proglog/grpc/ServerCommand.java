@@ -9,6 +9,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
+import proglog.VisibleText;
 
 /// A command that starts a server and leaves it running until the process is told to stop.
 ///
@@ -26,7 +27,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     protected static void run(ServerCommand command, String... arguments) {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install(); // gRPC logs by java.util.logging
-        int exitCode = new CommandLine(command).execute(arguments);
+        int exitCode = CommandLines.standard(new CommandLine(command)).execute(arguments);
         if (exitCode != ExitCode.OK) {
             System.exit(exitCode);
         }
@@ -49,7 +50,7 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     private int giveUp(Parts parts, Exception failure, int exitCode) {
         parts.close();
-        spec.commandLine().getErr().println("proglog: " + reason(failure));
+        spec.commandLine().getErr().println("proglog: " + VisibleText.line(reason(failure)));
         return exitCode;
     }
 

@@ -65,6 +65,18 @@ final class LineReaderTest {
         assertThat(Arrays.equals(joined, text)).as("seed %s", SEED).isTrue();
     }
 
+    @Test
+    void takesALineOfTheLimitAndKeepsLaterBatchesSmall() throws IOException {
+        String text = "x".repeat(LineReader.LONGEST) + ("\n" + "y".repeat(60_000)).repeat(40);
+        LineReader lines =
+                new LineReader(
+                        new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)),
+                        LINE_FEED);
+
+        assertThat(lines.next()).extracting(Bytes::length).containsExactly(LineReader.LONGEST);
+        assertThat(lines.next()).hasSizeBetween(1, 18);
+    }
+
     // Otherwise typed lines would wait until a block is full.
     @Test
     void returnsCompleteLinesWithoutWaiting() throws IOException {

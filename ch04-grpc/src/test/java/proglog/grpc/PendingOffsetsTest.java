@@ -2,14 +2,18 @@ package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import proglog.Background;
+import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
@@ -53,6 +57,28 @@ final class PendingOffsetsTest {
         pending.add(CompletableFuture.failedFuture(new OutcomeUnknownException("perhaps")), 1);
 
         assertThatThrownBy(() -> pending.printTo(printer, hidden)).hasMessage("perhaps");
+    }
+
+    @Test
+    void waitsForWhatWasBeingSentWhenASendFailed() throws InterruptedException {
+        pending.add(CompletableFuture.failedFuture(new LogUnavailableException("no leader")), 1);
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        LogConnection.Sender slow =
+                _ -> {
+                    begun.complete(true);
+                    Background.until(pending::hasFailed);
+                    return List.of(CompletableFuture.completedFuture(new OffsetRange(8, 9)));
+                };
+
+        try (var sending = Background.start(() -> pending.send(List.of(Bytes.EMPTY), slow))) {
+            begun.join();
+            assertThatThrownBy(() -> pending.printTo(printer, hidden)).hasMessage("no leader");
+            assertThat(sending.result()).isFalse();
+        }
+
+        assertThat(printed()).isEqualTo("8\n");
+        assertThat(pending.storedLater()).isEqualTo(1);
+        assertThat(pending.send(List.of(Bytes.EMPTY), _ -> fail("nothing more is sent"))).isFalse();
     }
 
     @Test

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-import proglog.grpc.WholeNumbers;
+import proglog.grpc.CommandLines;
 import proglog.security.CertificateAuthority.Request;
 
 /// `proglog certs`: makes an authority and certificates for trying out Proglog. The commands below
@@ -93,7 +93,7 @@ public final class CertsCommand implements Callable<Integer> {
         CertsCommand certs = new CertsCommand(clock);
         CommandLine line = new CommandLine(certs);
         CertsSubcommand.addAll(line, certs);
-        return WholeNumbers.in(line);
+        return CommandLines.standard(line);
     }
 
     Path directory() {

@@ -1,16 +1,14 @@
 package proglog.agent;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import proglog.HostPort;
 import proglog.consensus.EngineKind;
 import proglog.consensus.node.TimeoutConverter;
+import proglog.grpc.TimeSpan;
 
 /// The types of settings. Each is parsed by the method of its name, which throws
 /// `IllegalArgumentException` for invalid text.
@@ -45,9 +43,6 @@ public enum SettingType {
     URL("<url>", "an http or https address");
 
     private static final int MAX_PORT = 65_535;
-    private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d{1,18})([A-Za-z]*)");
-    private static final Map<String, Long> BYTES_BY_UNIT =
-            Map.of("", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30, "TiB", 1L << 40);
 
     private final String label;
     private final String expected;
@@ -114,15 +109,13 @@ public enum SettingType {
     }
 
     static long bytes(String text) {
-        Matcher parts = NUMBER_AND_UNIT.matcher(text);
-        require(parts.matches());
-        long unit = known(BYTES_BY_UNIT.get(parts.group(2)));
-        return Math.multiplyExact(Long.parseLong(parts.group(1)), unit);
+        return ByteSize.parse(text);
     }
 
     static Duration time(String text) {
-        require(!text.matches("\\d+"));
-        return timeout(text);
+        return text.equals("0")
+                ? Duration.ZERO
+                : TimeSpan.find(text).orElseThrow(IllegalArgumentException::new);
     }
 
     static Duration timeout(String text) {
@@ -142,7 +135,9 @@ public enum SettingType {
     }
 
     static double ratio(String text) {
-        double ratio = Double.parseDouble(text);
+        // Unlike Double, BigDecimal does not take 1d for a number.
+        BigDecimal number = new BigDecimal(text.replaceFirst(" ?%$", ""));
+        double ratio = (text.endsWith("%") ? number.scaleByPowerOfTen(-2) : number).doubleValue();
         require(ratio >= 0 && ratio <= 1);
         return ratio;
     }
@@ -168,13 +163,6 @@ public enum SettingType {
                             && String.valueOf(address.getScheme()).matches("https?"));
         }
         return text;
-    }
-
-    private static <T> T known(@Nullable T unit) {
-        if (unit == null) {
-            throw new IllegalArgumentException();
-        }
-        return unit;
     }
 
     private static void require(boolean holds) {

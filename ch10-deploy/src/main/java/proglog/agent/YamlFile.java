@@ -38,6 +38,8 @@ record YamlFile(Path path) {
         try (InputStream file = Files.newInputStream(path)) {
             new Compose(limits).composeInputStream(file).ifPresent(root -> addAll(root, settings));
             return settings;
+        } catch (StackOverflowError _) { // the parser has no limit of its own
+            throw new ConfigurationException("%s is nested too deeply".formatted(path));
         } catch (MarkedYamlEngineException broken) {
             int line = broken.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             throw new ConfigurationException(
@@ -85,12 +87,17 @@ record YamlFile(Path path) {
             case ScalarNode scalar when scalar.getTag().equals(Tag.NULL) ->
                     nothing(setting, origin);
             case ScalarNode scalar -> scalar.getValue();
-            case SequenceNode list when setting.type() == SettingType.LIST ->
+            case SequenceNode list when setting.type() == SettingType.LIST && isFlat(list) ->
                     items(setting, list.getValue(), origin);
             default ->
                     throw ConfigurationException.of(
                             setting, new Given("...", origin), setting.type().expected());
         };
+    }
+
+    // With aliases, a few lines of lists in lists stand for billions of items.
+    private static boolean isFlat(SequenceNode list) {
+        return list.getValue().stream().allMatch(ScalarNode.class::isInstance);
     }
 
     // A template may leave a value empty. That is allowed if the default is empty, too.

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import proglog.VisibleText;
 
 /// Base class of the commands that only a cluster answers.
 abstract class ClientCommand implements Callable<Integer> {
@@ -35,5 +36,10 @@ abstract class ClientCommand implements Callable<Integer> {
 
     PrintWriter out() {
         return spec.commandLine().getOut();
+    }
+
+    /// Tells the user something beside the result, on standard error.
+    void note(String text) {
+        spec.commandLine().getErr().println("proglog: " + VisibleText.line(text));
     }
 }

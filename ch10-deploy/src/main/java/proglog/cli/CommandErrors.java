@@ -11,6 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
+import proglog.VisibleText;
 import proglog.agent.Spelling;
 import proglog.agent.StartFailure;
 import proglog.grpc.Failures;
@@ -34,18 +35,16 @@ final class CommandErrors implements IExecutionExceptionHandler, IParameterExcep
             Exception failure, CommandLine command, ParseResult parsed) {
         Exception known =
                 failure instanceof StatusRuntimeException answer ? Failures.of(answer) : failure;
-        int exitCode = LogClient.exitCode(known);
-        if (exitCode != ExitCode.OK) {
-            command.getErr().println("proglog: " + StartFailure.reason(known));
-        }
-        return exitCode;
+        command.getErr().println("proglog: " + VisibleText.line(StartFailure.reason(known)));
+        return LogClient.exitCode(
+                known instanceof LostPositionException lost ? lost.reason() : known);
     }
 
     @Override
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandSpec command = failure.getCommandLine().getCommandSpec();
         var err = failure.getCommandLine().getErr();
-        err.println("proglog: " + reason(failure, command));
+        err.println("proglog: " + VisibleText.line(reason(failure, command)));
         err.println("see '%s --help'".formatted(command.qualifiedName()));
         return ExitCode.USAGE;
     }

@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import proglog.StandardOutput;
 
 /// `proglog completion`: prints a script for shell completion.
 @Command(
@@ -45,13 +47,13 @@ final class CompletionCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         CommandLine all = spec.root().commandLine();
         if (context.program().isEmpty()) {
             LAUNCHED.forEach((name, words) -> all.addSubcommand(name, launched(words)));
         }
         spec.commandLine().getOut().print(AutoComplete.bash("proglog", all));
-        spec.commandLine().getOut().flush();
+        StandardOutput.requireWritten(spec.commandLine().getOut());
         return ExitCode.OK;
     }
 

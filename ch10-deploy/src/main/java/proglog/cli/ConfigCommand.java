@@ -1,7 +1,11 @@
 package proglog.cli;
 
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import proglog.VisibleText;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Given;
@@ -18,7 +22,7 @@ import proglog.agent.Setting;
                 + " --config-file. Starts no node."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"2:unknown setting or invalid value"},
+        exitCodeList = {"1:the output cannot be written", "2:unknown setting or invalid value"},
         footerHeading = "%nExamples:%n",
         footer = {"  proglog config", "  proglog config --config-file b.yaml | grep -v default"})
 public final class ConfigCommand extends SettingsCommand {
@@ -29,13 +33,14 @@ public final class ConfigCommand extends SettingsCommand {
     }
 
     @Override
-    void run(Configuration settings) {
+    void run(Configuration settings) throws IOException {
         var _ = AgentConfig.of(settings); // rejects invalid values
         for (Setting setting : Setting.values()) {
             if (setting != Setting.CONFIG_FILE) {
                 print(line(setting, settings.given(setting)));
             }
         }
+        requirePrinted();
     }
 
     private static String line(Setting setting, Given given) {
@@ -49,7 +54,26 @@ public final class ConfigCommand extends SettingsCommand {
 
     /// `text` as a quoted scalar of YAML.
     static String quoted(Object text) {
-        return "'" + text.toString().replace("'", "''") + "'";
+        String plain = text.toString();
+        return VisibleText.line(plain).equals(plain)
+                ? "'" + plain.replace("'", "''") + "'"
+                : plain.codePoints()
+                        .mapToObj(ConfigCommand::escaped)
+                        .collect(Collectors.joining("", "\"", "\""));
+    }
+
+    // Only between double quotes does YAML have escapes.
+    private static String escaped(int character) {
+        String plain = Character.toString(character);
+        if (character == '"' || character == '\\') {
+            return "\\" + plain;
+        }
+        if (VisibleText.line(plain).equals(plain)) {
+            return plain;
+        }
+        return Character.isBmpCodePoint(character)
+                ? "\\u" + HexFormat.of().toHexDigits((char) character)
+                : "\\U" + HexFormat.of().toHexDigits(character);
     }
 
     private static boolean isPlain(String text) {

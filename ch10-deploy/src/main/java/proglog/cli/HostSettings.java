@@ -59,9 +59,12 @@ record HostSettings(Map<Setting, String> given, Path folder) {
     }
 
     private String withPorts(String others) {
-        int port =
-                Integer.parseInt(
-                        given.getOrDefault(Setting.GOSSIP_PORT, Setting.GOSSIP_PORT.fallback()));
+        String text =
+                given.getOrDefault(Setting.GOSSIP_PORT, Setting.GOSSIP_PORT.fallback()).strip();
+        if (!Setting.GOSSIP_PORT.type().accepts(text)) {
+            return others; // the check of all settings names the mistake
+        }
+        int port = Integer.parseInt(text);
         return Arrays.stream(others.split(",", -1))
                 .map(String::strip)
                 .map(other -> isHost(other) ? new HostPort(other, port).toString() : other)

@@ -69,6 +69,13 @@ final class LocalCluster {
         }
     }
 
+    /// Waits until the nodes that run already know their leader: a process may run and not serve.
+    void awaitRunning() throws IOException, InterruptedException {
+        try (ClusterProbe probe = ClusterProbe.open(directory)) {
+            var _ = await(RunningNode.findAll(directory.nodes(plan)), probe);
+        }
+    }
+
     // The nodes know each other by the ports they had when they last ran.
     private void move(List<LocalNode> all) throws IOException {
         List<ConsensusConfig> nodes = new ArrayList<>();

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import proglog.StandardOutput;
 
 /// `proglog logs`: prints the log output of a node.
 @Command(
@@ -51,6 +52,9 @@ final class LogsCommand extends LocalCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (lines < 0) {
+            throw new IllegalArgumentException("--lines is %s, must be 0 or more".formatted(lines));
+        }
         LocalNode node = node(which);
         if (!Files.exists(node.log())) {
             throw new IOException(node.name() + " has no log yet");
@@ -66,13 +70,17 @@ final class LogsCommand extends LocalCommand {
                 log.transferTo(out);
                 out.flush();
             }
+        } catch (IOException failure) {
+            if (!StandardOutput.isClosedPipe(failure)) {
+                throw failure;
+            }
         }
         return ExitCode.OK;
     }
 
     // The position of the first line to print.
     private long lastLines(RandomAccessFile file) throws IOException {
-        if (lines <= 0) {
+        if (lines == 0) {
             return file.length();
         }
         long wanted = lines;

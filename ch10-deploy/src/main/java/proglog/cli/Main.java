@@ -11,10 +11,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import proglog.agent.Version;
+import proglog.grpc.CommandLines;
 import proglog.grpc.HealthCommand;
 import proglog.grpc.OffsetsCommand;
 import proglog.grpc.ProduceCommand;
-import proglog.grpc.WholeNumbers;
 import proglog.security.CertsCommand;
 import proglog.storage.LogCommand;
 
@@ -95,7 +95,7 @@ public final class Main {
                     line.setErr(RenamingWriter.to(line.getErr(), name));
                 });
         CommandErrors errors = new CommandErrors();
-        return WholeNumbers.in(line)
+        return CommandLines.standard(line)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(errors)
                 .setExecutionExceptionHandler(errors);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 import picocli.CommandLine.Option;
+import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.grpc.ConsumeCommand;
 import proglog.grpc.ConsumeOptions;
@@ -39,11 +40,15 @@ final class NamedConsumeCommand extends ConsumeCommand {
             throw new IllegalArgumentException(
                     "--name, --from, --since and --tail all set the start: use only one");
         }
-        try (ClusterConnection cluster = server.target().connect()) {
-            OffsetRange there = cluster.offsets();
-            try (Consumer consumer = cluster.client().consumer(name.get())) {
-                options.print(consumer, consumer.position(), there, out, consumer::save);
+        try (ClusterConnection cluster = server.target().connect();
+                Consumer consumer = cluster.client().consumer(name.get())) {
+            OffsetRange there = cluster.offsets(); // later than the position, which cannot be ahead
+            if (!LostPositionException.isInside(consumer.position(), there)) {
+                throw new OffsetOutOfRangeException(consumer.position(), there);
             }
+            options.print(consumer, consumer.position(), there, out, consumer::save);
+        } catch (OffsetOutOfRangeException outside) {
+            throw LostPositionException.saved(name.get(), outside);
         }
     }
 }

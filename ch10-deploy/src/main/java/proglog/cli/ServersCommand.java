@@ -1,10 +1,12 @@
 package proglog.cli;
 
 import io.grpc.Channel;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import proglog.StandardOutput;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.Server;
@@ -35,9 +37,13 @@ final class ServersCommand extends ClientCommand {
     }
 
     @Override
-    int run(ClusterConnection cluster) {
+    int run(ClusterConnection cluster) throws IOException {
+        List<Server> servers = servers(channel(cluster));
+        if (servers.isEmpty()) {
+            throw new IOException("the server knows no server of a cluster; try again later");
+        }
         Table table = new Table("id", "address", "leads");
-        for (Server server : servers(channel(cluster))) {
+        for (Server server : servers) {
             table.add(
                     List.of(
                             server.getId(),
@@ -45,6 +51,7 @@ final class ServersCommand extends ClientCommand {
                             server.getIsLeader() ? "yes" : "no"));
         }
         table.print(out());
+        StandardOutput.requireWritten(out());
         return ExitCode.OK;
     }
 

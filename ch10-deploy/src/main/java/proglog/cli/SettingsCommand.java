@@ -11,6 +11,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
+import proglog.StandardOutput;
+import proglog.VisibleText;
 import proglog.agent.Configuration;
 import proglog.agent.Setting;
 import proglog.agent.SettingType;
@@ -69,12 +71,17 @@ abstract class SettingsCommand implements Callable<Integer> {
 
     /// Prints a line to standard output.
     final void print(String line) {
-        spec.commandLine().getOut().println(line);
+        spec.commandLine().getOut().println(VisibleText.line(line));
+    }
+
+    /// Fails if a printed line was lost.
+    final void requirePrinted() throws IOException {
+        StandardOutput.requireWritten(spec.commandLine().getOut());
     }
 
     /// Prints a line to standard error.
     final void printError(String line) {
-        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().println(VisibleText.line(line));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import proglog.StandardOutput;
 
 /// `proglog status`: prints the state of the local cluster.
 @Command(
@@ -17,7 +18,11 @@ import picocli.CommandLine.ExitCode;
                     + " log entries that a node is behind, as reported by the leader."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:all nodes run and there is a leader", "1:not so", "2:wrong usage"},
+        exitCodeList = {
+            "0:all nodes run, none has failed, and there is a leader",
+            "1:not so",
+            "2:wrong usage"
+        },
         footerHeading = "%nExamples:%n",
         footer = {"  ./proglog status", "  watch -n 1 ./proglog status"})
 final class StatusCommand extends LocalCommand {
@@ -38,6 +43,10 @@ final class StatusCommand extends LocalCommand {
 
         boolean leads() {
             return metrics.filter(NodeMetrics::leads).isPresent();
+        }
+
+        boolean works() {
+            return metrics.filter(found -> !found.hasFailed()).isPresent();
         }
 
         String role() {
@@ -87,8 +96,9 @@ final class StatusCommand extends LocalCommand {
                 new Table("node", "address", "role", "term", "offsets", "commit", "lag", "pid");
         found.forEach(each -> table.add(each.row(lag)));
         table.print(out());
+        StandardOutput.requireWritten(out());
         boolean isHealthy =
-                found.stream().allMatch(each -> each.metrics().isPresent())
+                found.stream().allMatch(NodeState::works)
                         && found.stream().anyMatch(NodeState::leads);
         return isHealthy ? ExitCode.OK : ExitCode.SOFTWARE;
     }

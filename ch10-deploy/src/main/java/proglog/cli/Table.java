@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import proglog.VisibleText;
 
 /// Prints rows in aligned columns. For one thread only.
 final class Table {
@@ -15,9 +16,10 @@ final class Table {
         rows.add(List.of(heading));
     }
 
-    /// Adds a row with as many cells as the heading.
+    /// Adds a row with as many cells as the heading. Others may have chosen their texts, so what
+    /// would control a terminal is escaped.
     void add(List<String> row) {
-        rows.add(List.copyOf(row));
+        rows.add(row.stream().map(VisibleText::line).toList());
     }
 
     void print(PrintWriter out) {

@@ -67,6 +67,7 @@ final class UpCommand extends LocalCommand {
                 down.remove(running.node());
             }
             if (down.isEmpty()) {
+                cluster(plan).awaitRunning();
                 out().printf("%s already%n", summary(plan));
             } else {
                 if (existing.filter(before -> before.port() != plan.port()).isPresent()) {

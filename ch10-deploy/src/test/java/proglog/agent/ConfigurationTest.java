@@ -148,7 +148,7 @@ final class ConfigurationTest {
                     bootstrap: yes,      "bootstrap is 'yes' (FILE line 1), must be true or false"
                     engine: ratis,       "engine is 'ratis' (FILE line 1), must be jraft, atomix or course"
                     retain-age: 5,       "retain-age is '5' (FILE line 1), must be a time, such as 250ms, 10s, 5m, 12h or 7d"
-                    segment-bytes: 1 MB, "segment-bytes is '1 MB' (FILE line 1), must be a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"
+                    segment-bytes: 1 M,  "segment-bytes is '1 M' (FILE line 1), must be a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"
                     segment-bytes: 99999999TiB, "segment-bytes is '99999999TiB' (FILE line 1), must be a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"
                     retain-age: 999999999999999999d, "retain-age is '999999999999999999d' (FILE line 1), must be a time, such as 250ms, 10s, 5m, 12h or 7d"
                     trace-ratio: 1.5,    "trace-ratio is '1.5' (FILE line 1), must be a number from 0 to 1"

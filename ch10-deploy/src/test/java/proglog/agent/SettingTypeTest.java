@@ -54,10 +54,15 @@ final class SettingTypeTest {
         "ANY_PORT, -1",
         "ANY_PORT, 65536",
         "BYTES, -1",
-        "BYTES, 64KB",
+        "BYTES, 64K",
+        "BYTES, 1.5",
+        "BYTES, '1,5GiB'",
+        "BYTES, 9223372036854775808",
         "BYTES, 8388608TiB",
         "TIME, 7",
-        "TIME, 1w",
+        "TIME, 1M",
+        "TIME, -1s",
+        "RATIO, 1d",
         "SWITCH, yes",
         "RATIO, -0.1",
         "RATIO, 1.1",
@@ -80,5 +85,26 @@ final class SettingTypeTest {
     void hasAPlaceholderForHelp() {
         assertThat(SettingType.PORT.label()).isEqualTo("<port>");
         assertThat(SettingType.SWITCH.label()).isEqualTo("true|false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "512 B, 512",
+        "'1,048,576', 1048576",
+        "1.5 GiB, 1610612736",
+        "64mib, 67108864",
+        "64Mi, 67108864",
+        "10GB, 10000000000",
+        "0.000001KiB, 1"
+    })
+    void readsSizesAsPeopleWriteThem(String text, long bytes) {
+        assertThat(SettingType.bytes(text)).isEqualTo(bytes);
+    }
+
+    @Test
+    void readsTimesAndSharesAsPeopleWriteThem() {
+        assertThat(SettingType.time("1h30m")).hasMinutes(90);
+        assertThat(SettingType.time("0")).isZero();
+        assertThat(SettingType.ratio("10%")).isEqualTo(0.1);
     }
 }

@@ -57,10 +57,25 @@ final class CommandErrorsTest {
     }
 
     @Test
-    void ignoresAClosedOutput() {
-        assertThat(report(new IOException("Broken pipe"))).isZero();
+    void takesNoBrokenPipeForSuccess() {
+        assertThat(report(new IOException("Broken pipe"))).isEqualTo(1);
+    }
 
-        assertThat(said.toString()).isEmpty();
+    @Test
+    void escapesWhatWouldControlATerminal() {
+        report(new IOException("no file \033[31mred"));
+
+        assertThat(said).hasToString("proglog: no file \\u{1b}[31mred\n");
+    }
+
+    @Test
+    void tellsAConsumerHowToGoOnAfterRetention() {
+        var deleted = new OffsetOutOfRangeException(10, new OffsetRange(100, 100));
+
+        assertThat(report(LostPositionException.saved("billing", deleted))).isEqualTo(5);
+
+        assertThat(said.toString())
+                .contains("deleted 90 records", "./proglog positions 'billing' --reset first");
     }
 
     private int report(Exception failure) {

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.agent.Setting;
 
 /// What `proglog config` prints, and what it refuses.
@@ -51,6 +53,47 @@ final class ConfigCommandTest {
 
         assertThat(printed.toString().replaceAll(" *#.*", "")).isEqualTo(first);
         assertThat(first.lines()).hasSize(Setting.values().length - 1);
+    }
+
+    @Test
+    void escapesAValueSoThatItIsReadAgain(@TempDir Path folder) throws IOException {
+        run("config", "--data-dir", "a\n\033\"b");
+        Path file = Files.writeString(folder.resolve("node.yaml"), printed.toString());
+        printed.getBuffer().setLength(0);
+
+        assertThat(run("config", "--config-file", file.toString())).isZero();
+
+        assertThat(printed.toString()).startsWith("data-dir: \"a\\u000a\\u001b\\\"b\" ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"config", "completion"})
+    void failsWhenTheOutputIsLost(String command) {
+        PrintWriter lost = new PrintWriter(PrintWriter.nullWriter());
+        lost.close();
+
+        assertThat(
+                        Main.commandLine()
+                                .setOut(lost)
+                                .setErr(new PrintWriter(complained))
+                                .execute(command))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void takesAnArgumentWithAnAtSignAsItIs() {
+        assertThat(run("config", "--data-dir", "@@here")).isZero();
+
+        assertThat(printed.toString()).startsWith("data-dir: '@@here' ");
+    }
+
+    @Test
+    void refusesListsInLists(@TempDir Path folder) throws IOException {
+        Path endless = Files.writeString(folder.resolve("a"), "start-join-addrs: &a [*a]");
+        Path deep = Files.writeString(folder.resolve("b"), "data-dir:\n" + "- ".repeat(100_000));
+
+        assertThat(run("config", "--config-file", endless.toString())).isEqualTo(2);
+        assertThat(run("config", "--config-file", deep.toString())).isEqualTo(2);
     }
 
     @Test

@@ -2,7 +2,9 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +60,10 @@ final class LocalClusterTest {
                     .isTrue();
 
             followsItsConsumers(cli);
+            refusesPositionsThatCannotBeMeant(cli);
+            escapesTheNamesOfConsumers(cli);
+            savesNoPositionPastWhatItPrinted(cli);
+            appendsNothingAfterARefusedLine(cli);
             assertThat(cli.run("backup", "--to", folder.resolve("backup").toString()).printed())
                     .startsWith("wrote ");
 
@@ -92,6 +98,40 @@ final class LocalClusterTest {
         assertThat(cli.run("positions", "bill").printed())
                 .isEqualTo("proglog: no consumer 'bill' has saved a position\n");
         assertThat(cli.run("positions", "billing", "--reset", "soon").exitCode()).isEqualTo(2);
+    }
+
+    private static void refusesPositionsThatCannotBeMeant(TestCli cli) {
+        String before = cli.run("positions").printed();
+
+        assertThat(cli.run("positions", "billing", "--reset", "20261120").exitCode()).isEqualTo(5);
+        assertThat(cli.run("positions", "billing", "--reset", "2999-01-01").exitCode())
+                .isEqualTo(2);
+        assertThat(cli.run("positions").printed()).isEqualTo(before);
+    }
+
+    private static void escapesTheNamesOfConsumers(TestCli cli) {
+        assertThat(cli.run("consume", "--name", "x\n\033y", "--count", "1").exitCode()).isZero();
+
+        assertThat(cli.run("positions", "x\\u{a}\\u{1b}y").printed())
+                .hasLineCount(2)
+                .contains("x\\u{a}\\u{1b}y  1 ");
+    }
+
+    private static void savesNoPositionPastWhatItPrinted(TestCli cli) throws IOException {
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertThat(cli.exitCode(closed, "consume", "--name", "lost")).isEqualTo(1);
+        assertThat(cli.run("positions", "lost").exitCode()).isEqualTo(2);
+    }
+
+    private static void appendsNothingAfterARefusedLine(TestCli cli) {
+        byte[] text =
+                ("a\n" + "x".repeat(17 << 20) + "\nb".repeat(50_000))
+                        .getBytes(StandardCharsets.US_ASCII);
+
+        assertThat(cli.run(new ByteArrayInputStream(text), "produce").exitCode()).isEqualTo(2);
+        assertThat(cli.run("consume", "--tail", "1").records()).isEqualTo("a\n");
     }
 
     private static LocalNode leaderWithRecords(TestCli cli) throws IOException {

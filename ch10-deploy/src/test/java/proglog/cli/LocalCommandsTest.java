@@ -58,6 +58,12 @@ final class LocalCommandsTest {
     }
 
     @Test
+    void rejectPortsThatOverflow() {
+        assertThat(cli.with("PROGLOG_PORT", "2147483647").run("up").printed())
+                .contains("need ports up to 2147483677");
+    }
+
+    @Test
     void rejectInvalidSettings() {
         assertThat(cli.with("PROGLOG_ELECTION_TIMEOUT", "soon").run("up"))
                 .isEqualTo(
@@ -120,6 +126,7 @@ final class LocalCommandsTest {
         assertThat(cli.run("logs", "1").printed()).isEqualTo("one\ntwo\nthree\n");
         assertThat(cli.run("logs", "1", "-n", "2").printed()).isEqualTo("two\nthree\n");
         assertThat(cli.run("logs", "1", "-n", "0").printed()).isEmpty();
+        assertThat(cli.run("logs", "1", "-n", "-2").exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -75,6 +75,13 @@ final class TestCli implements AutoCloseable {
         return new Result(exitCode, said + printed, printed);
     }
 
+    /// Runs a command that writes its records to `records`.
+    int exitCode(OutputStream records, String... arguments) {
+        return commands(InputStream.nullInputStream(), records)
+                .setErr(new PrintWriter(PrintWriter.nullWriter()))
+                .execute(arguments);
+    }
+
     private CommandLine commands(InputStream in, OutputStream records) {
         return Main.commandLine(new CommandContext(environment, new Terminal(in, records)));
     }

@@ -137,7 +137,7 @@ public final class Main implements Callable<Integer> {
 
     /// The same with a `change` to the settings.
     static CommandLine commandLine(UnaryOperator<TortureSettings> change) {
-        return new CommandLine(new Main(change));
+        return new CommandLine(new Main(change)).setExpandAtFiles(false);
     }
 
     @Override

@@ -1,0 +1,41 @@
+package proglog.agent;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import proglog.grpc.WholeNumbers;
+
+/// Reads a number of bytes: `1048576`, `64MiB`, `1.5 GiB`, `64Mi`, or `10GB` in powers of 1,000.
+///
+/// `10G` is refused: Java reads it in powers of 1,024, Kubernetes in powers of 1,000.
+final class ByteSize {
+
+    private static final Pattern FORM =
+            Pattern.compile("([\\d,_]{1,25})(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
+    private static final String PREFIXES = "kmgt";
+
+    private ByteSize() {}
+
+    /// Throws an `IllegalArgumentException` if `text` is no size, an `ArithmeticException` if it is
+    /// too large.
+    static long parse(String text) {
+        Matcher parts = FORM.matcher(text.toLowerCase(Locale.ROOT));
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("'%s' is not a number of bytes".formatted(text));
+        }
+        String whole = WholeNumbers.ungrouped(parts.group(1));
+        if (parts.group(3) == null) {
+            return Long.parseLong(whole);
+        }
+        BigDecimal unit =
+                BigDecimal.valueOf(parts.group(4).equals("b") ? 1000 : 1024)
+                        .pow(PREFIXES.indexOf(parts.group(3)) + 1);
+        // Upwards, because 0 turns a limit off.
+        return new BigDecimal(parts.group(2) == null ? whole : whole + parts.group(2))
+                .multiply(unit)
+                .setScale(0, RoundingMode.CEILING)
+                .longValueExact();
+    }
+}

@@ -1,0 +1,60 @@
+package proglog.cli;
+
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+
+/// The log does not have the position of a consumer. The message says what to do about it.
+final class LostPositionException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final OffsetOutOfRangeException reason;
+
+    private LostPositionException(String message, OffsetOutOfRangeException reason) {
+        super(message, reason);
+        this.reason = reason;
+    }
+
+    /// The consumer `name` stands at the offset of `reason`.
+    static LostPositionException saved(String name, OffsetOutOfRangeException reason) {
+        boolean isBehind = reason.offset() < reason.range().first();
+        String found =
+                isBehind
+                        ? "retention has deleted %s records that it had not read"
+                                .formatted(reason.range().first() - reason.offset())
+                        : "that is past the end of the log, " + reason.range();
+        return new LostPositionException(
+                "consumer %s is at position %s, and %s; to go on: ./proglog positions %s --reset %s"
+                        .formatted(
+                                quoted(name),
+                                reason.offset(),
+                                found,
+                                quoted(name),
+                                isBehind ? "first" : "next"),
+                reason);
+    }
+
+    /// A consumer was to be moved to `position`.
+    static LostPositionException wanted(long position, OffsetRange there) {
+        var reason = new OffsetOutOfRangeException(position, there);
+        return new LostPositionException(
+                reason.getMessage()
+                        + ", and the position stays as it was; a time is written as 2026-11-20, 2h"
+                        + " or @1795163400",
+                reason);
+    }
+
+    /// Whether a consumer can go on at `position`: with a record, or at the end of the log.
+    static boolean isInside(long position, OffsetRange there) {
+        return there.contains(position) || position == there.next();
+    }
+
+    OffsetOutOfRangeException reason() {
+        return reason;
+    }
+
+    // For a shell: others choose the name, and an operator copies the command.
+    private static String quoted(String name) {
+        return "'" + name.replace("'", "'\\''") + "'";
+    }
+}
