@@ -1,6 +1,6 @@
 // caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
 // symptom: a server became the leader with votes of an election that it had lost
-// breaks: ELECTION_SAFETY, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY
+// breaks: ELECTION_SAFETY, LOG_MATCHING, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY
 // in: ServerRules
 void receive(Message message) {
     if (message.term() > state.currentTerm()) {

@@ -10,7 +10,8 @@ import java.util.List;
 /// @param prevLogTerm term of prevLogIndex entry
 /// @param entries log entries to store (empty for heartbeat; may send more than one for efficiency)
 /// @param leaderCommit leader's commitIndex
-/// @param call number of this call; the reply repeats it, which the paper leaves to the RPC library
+/// @param call number of this call, which no call of another term has; the reply repeats it, which
+///   the paper leaves to the RPC library
 public record AppendEntries(
         long term,
         String leaderId,

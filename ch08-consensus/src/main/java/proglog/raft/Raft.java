@@ -64,7 +64,7 @@ public final class Raft {
 
     /// Takes a message from another server.
     public void receive(Message message) {
-        rules.receive(message);
+        CallNumbers.received(message, state.currentTerm()).ifPresent(rules::receive);
     }
 
     /// Appends a command to the log, if this server leads. Returns its index: the command takes
@@ -152,7 +152,8 @@ public final class Raft {
                 if (message.to().equals(state.id())) {
                     rules.receive(message.message());
                 } else {
-                    others.add(message);
+                    others.add(
+                            new OutgoingMessage(message.to(), CallNumbers.sent(message.message())));
                 }
             }
             next = state.takeMessages();

@@ -114,6 +114,28 @@ final class RaftTest {
     }
 
     @Test
+    void anAnswerToACallOfAnEarlierTermConfirmsNoRead() {
+        Raft leader = servers.elect("a");
+        servers.pass(5_000); // many calls
+        leader.read(1);
+        List<OutgoingMessage> late = leader.output().messages();
+        leader.transferLeadership("b");
+        servers.settle();
+        servers.get("b").transferLeadership("a");
+        servers.settle();
+        late.forEach(call -> servers.get(call.to()).receive(call.message()));
+        servers.settle();
+        servers.cutOff("a");
+
+        leader.read(2);
+        servers.settle();
+
+        assertThat(late).hasSize(2);
+        assertThat(leader.role()).isEqualTo(RaftRole.LEADER);
+        assertThat(servers.reads()).extracting(ReadIndex.Reply::read).doesNotContain(2L);
+    }
+
+    @Test
     void handsOverLeadershipAndTakesNoProposalsMeanwhile() {
         Raft leader = servers.elect("a");
 

@@ -28,6 +28,7 @@ final class ClientHistory {
             new ArrayList<>(); // by value: the highest number at its begin
     private final List<Fate> fates = new ArrayList<>(); // by value
     private long highest; // number that was answered
+    private long committedIndex; // the highest that any server has applied
 
     /// A client appends. Returns the value, which no other request has.
     int beginAppend() {
@@ -69,6 +70,27 @@ final class ClientHistory {
     /// A client reads. Returns the number that its answer must reach.
     long beginRead() {
         return highest;
+    }
+
+    /// A server has applied the entry at `index`.
+    void committed(long index) {
+        committedIndex = Math.max(committedIndex, index);
+    }
+
+    /// The index that a read which begins now must wait for.
+    long committedIndex() {
+        return committedIndex;
+    }
+
+    /// A leader confirms a read. One that leaves out a committed entry is wrong, also if that entry
+    /// happens to have no value that a client was told of.
+    void confirmRead(long committedBefore, long readIndex) {
+        if (readIndex < committedBefore) {
+            throw new PropertyViolation(
+                    RaftProperty.LINEARIZABILITY,
+                    "A read is confirmed with index %s, and index %s was committed before it began."
+                            .formatted(readIndex, committedBefore));
+        }
     }
 
     /// The client is told how many values there are.

@@ -80,6 +80,10 @@ final class Nemesis {
                 scheduler.cutOff(Set.of(server));
                 scheduler.slowDown(server);
             }
+            case CUT_OFF_AND_PAUSE -> {
+                scheduler.cutOff(Set.of(server));
+                scheduler.pause(server, random.nextInt(10 * Setup.ELECTION_TIMEOUT_MILLIS));
+            }
             case SPLIT -> scheduler.cutOff(Set.copyOf(List.of(server, anyServer())));
             case CONNECT -> scheduler.cutOff(Set.of());
             case WAKE -> scheduler.perform(new ClusterStep.Wake(anyServer()));

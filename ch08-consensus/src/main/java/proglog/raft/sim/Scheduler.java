@@ -26,6 +26,7 @@ final class Scheduler {
     /// What is due for one server: when its timer runs out, and how many of its writes end.
     private static final class Plan {
         private long wakeMillis = Long.MAX_VALUE;
+        private long pausedUntilMillis;
         private int syncs;
         private long lastSyncMillis;
     }
@@ -33,6 +34,7 @@ final class Scheduler {
     private final SimulatedCluster cluster;
     private final Conditions conditions;
     private final RandomGenerator random;
+    private final SimulatedNetwork network;
     private final List<TimedStep> happened;
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private final Map<String, Plan> plans = new HashMap<>();
@@ -52,6 +54,7 @@ final class Scheduler {
         this.cluster = cluster;
         this.conditions = conditions;
         this.random = random;
+        this.network = new SimulatedNetwork(conditions, random);
         this.nowMillis = nowMillis;
         this.happened = happened;
         cluster.servers().forEach(this::planFor);
@@ -70,6 +73,11 @@ final class Scheduler {
     /// Lets the timers of `server` run late from now on, and those of all others as they should.
     void slowDown(String server) {
         slow = server;
+    }
+
+    /// Lets no timer of `server` run out within the next `millis`.
+    void pause(String server, long millis) {
+        plan(server).pausedUntilMillis = nowMillis + millis;
     }
 
     void plan(long inMillis, ClusterStep step) {
@@ -116,7 +124,8 @@ final class Scheduler {
         }
         plan.wakeMillis = Long.MAX_VALUE;
         SimulatedServer server = cluster.server(wake.server());
-        if (server.isUp() && server.sleepsMillis(nowMillis) > 0) {
+        boolean isPaused = nowMillis < plan.pausedUntilMillis;
+        if (server.isUp() && (isPaused || server.sleepsMillis(nowMillis) > 0)) {
             planFor(server);
             return false;
         }
@@ -131,27 +140,11 @@ final class Scheduler {
         TimedStep timed = new TimedStep(nowMillis, step);
         happened.add(timed);
         for (OutgoingMessage message : cluster.perform(timed)) {
-            send(message);
+            if (cluster.has(message.to())) {
+                network.send(message, this::plan);
+            }
         }
         planFor(cluster.server(step.server()));
-    }
-
-    private void send(OutgoingMessage message) {
-        if (!cluster.has(message.to())) {
-            return;
-        }
-        ClusterStep arrival = new ClusterStep.Deliver(message.to(), message.message());
-        if (random.nextInt(100) >= conditions.lossPercent()) {
-            plan(delay(), arrival);
-        }
-        if (random.nextInt(100) < conditions.repeatPercent()) {
-            plan(delay(), arrival);
-        }
-    }
-
-    private long delay() {
-        boolean isLate = random.nextInt(100) < conditions.latePercent();
-        return 1L + random.nextInt(conditions.delayMillis() * (isLate ? 100 : 1));
     }
 
     private void planFor(SimulatedServer server) {
@@ -161,13 +154,15 @@ final class Scheduler {
         String name = server.raft().id();
         Plan plan = plan(name);
         long wakeMillis = nowMillis + server.sleepsMillis(nowMillis) * (name.equals(slow) ? 8 : 1);
+        wakeMillis = Math.max(wakeMillis, plan.pausedUntilMillis);
         if (wakeMillis < plan.wakeMillis) {
             plan.wakeMillis = wakeMillis;
             plan(wakeMillis - nowMillis, new ClusterStep.Wake(name));
         }
         while (plan.syncs < server.disk().writes()) {
             plan.syncs++;
-            plan.lastSyncMillis = Math.max(plan.lastSyncMillis, nowMillis + delay());
+            plan.lastSyncMillis =
+                    Math.max(plan.lastSyncMillis, nowMillis + conditions.delay(random));
             plan(plan.lastSyncMillis - nowMillis, new ClusterStep.Sync(name));
         }
     }

@@ -10,6 +10,8 @@ enum Trouble {
     CUT_OFF_AND_WAKE,
     /// A server reaches no other, and its clock goes slow.
     CUT_OFF_AND_SLOW_DOWN,
+    /// A server reaches no other, and its clock stands still for some election timeouts.
+    CUT_OFF_AND_PAUSE,
     /// Two servers reach only each other.
     SPLIT,
     /// All servers reach each other again.

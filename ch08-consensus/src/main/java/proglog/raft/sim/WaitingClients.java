@@ -14,12 +14,14 @@ final class WaitingClients {
 
     private record Append(long term, int value) {}
 
+    /// What the answer to a read must reach.
+    private record NewRead(long floor, long committedIndex) {}
+
     private record Read(long floor, long readIndex) {}
 
     private final ClientHistory history;
     private final Map<Long, Append> appends = new HashMap<>(); // by index
-    private final Map<Long, Long> newReads =
-            new HashMap<>(); // by number: what the answer must reach
+    private final Map<Long, NewRead> newReads = new HashMap<>(); // by number
     private final List<Read> reads = new ArrayList<>(); // whose readIndex is known
     private final List<String> answers = new ArrayList<>();
     private long lastRead;
@@ -41,7 +43,7 @@ final class WaitingClients {
     void read(Raft raft) {
         lastRead++;
         if (raft.read(lastRead)) {
-            newReads.put(lastRead, history.beginRead());
+            newReads.put(lastRead, new NewRead(history.beginRead(), history.committedIndex()));
         } else {
             answers.add("A client is told to ask later.");
         }
@@ -49,6 +51,7 @@ final class WaitingClients {
 
     /// The server has applied `entry`, and its state is `state` now.
     void applied(LogEntry entry, MachineState state) {
+        history.committed(entry.index());
         Append append = appends.remove(entry.index());
         if (append == null) {
             return;
@@ -69,9 +72,10 @@ final class WaitingClients {
     }
 
     void readable(ReadIndex.Reply reply) {
-        Long floor = newReads.remove(reply.read());
-        if (floor != null) {
-            reads.add(new Read(floor, reply.readIndex()));
+        NewRead read = newReads.remove(reply.read());
+        if (read != null) {
+            history.confirmRead(read.committedIndex(), reply.readIndex());
+            reads.add(new Read(read.floor(), reply.readIndex()));
         }
     }
 
