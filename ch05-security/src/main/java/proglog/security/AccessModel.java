@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.casbin.jcasbin.model.Assertion;
 import org.casbin.jcasbin.model.Model;
 
@@ -28,7 +29,9 @@ final class AccessModel {
         this.fields = fields;
     }
 
-    static AccessModel parse(Path file, String text) throws AccessListException {
+    static AccessModel parse(Path file, String saved) throws AccessListException {
+        // jCasbin takes a line of spaces, or an indented comment, for a broken definition.
+        String text = saved.lines().map(String::strip).collect(Collectors.joining("\n"));
         checkSyntax(file, text);
         try {
             Model model = Model.newModelFromString(text);

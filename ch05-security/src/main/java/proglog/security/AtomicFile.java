@@ -1,21 +1,16 @@
 package proglog.security;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.CopyOption;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import proglog.Bytes;
-import proglog.storage.DurableFiles;
 
 /// A file that appears under its name when it is complete and on the disk, so that no process reads
 /// a part of it. Immutable.
@@ -31,39 +26,29 @@ record AtomicFile(Path path, Bytes contents, String permissions) {
 
     /// Writes the file, which must not exist.
     void create() throws IOException {
-        write(path);
-    }
-
-    /// Writes the file in the place of the one there is. A symbolic link stays, and its target is
-    /// replaced.
-    void replace() throws IOException {
-        write(path.toRealPath(), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private void write(Path target, CopyOption... options) throws IOException {
-        Path part = target.resolveSibling(target.getFileName() + ".part");
-        try {
-            Files.deleteIfExists(part); // of a command that was killed
-            writeTo(part);
-            Files.move(part, target, options);
-            DurableFiles.syncDirectory(target.toAbsolutePath().resolveSibling(""));
+        try (Draft draft = Draft.beside(path)) {
+            Files.createFile(draft.file(), attributes());
+            draft.write(contents);
+            draft.publish();
         } catch (FileSystemException failure) {
-            throw new IOException("cannot write %s: %s".formatted(path, reason(failure)), failure);
-        } finally {
-            Files.deleteIfExists(part);
+            throw cannotWrite(path, failure);
         }
     }
 
-    private void writeTo(Path part) throws IOException {
-        Set<StandardOpenOption> options =
-                Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
-        try (FileChannel channel = FileChannel.open(part, options, attributes())) {
-            ByteBuffer left = contents.asByteBuffer();
-            while (left.hasRemaining()) {
-                channel.write(left);
-            }
-            channel.force(true);
+    /// Gives the file at `path` other contents. Its owner, group, mode and extended attributes stay
+    /// as they are, or nothing changes. A symbolic link stays, and its target is replaced.
+    static void replace(Path path, Bytes contents) throws IOException {
+        try (Draft draft = Draft.beside(path.toRealPath())) {
+            draft.takeOverAttributes();
+            draft.write(contents);
+            draft.publish(StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileSystemException failure) {
+            throw cannotWrite(path, failure);
         }
+    }
+
+    private static IOException cannotWrite(Path path, FileSystemException failure) {
+        return new IOException("cannot write %s: %s".formatted(path, reason(failure)), failure);
     }
 
     // Set at creation: other users must never be able to read a key, not even for a moment.
@@ -81,6 +66,7 @@ record AtomicFile(Path path, Bytes contents, String permissions) {
     static String reason(FileSystemException failure) {
         return switch (failure) {
             case FileAlreadyExistsException _ -> "it exists";
+            case NoSuchFileException _ -> "no such file or folder";
             case AccessDeniedException _ -> "permission denied";
             default -> String.valueOf(failure.getReason());
         };

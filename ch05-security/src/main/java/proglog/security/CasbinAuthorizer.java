@@ -48,7 +48,11 @@ public final class CasbinAuthorizer implements Authorizer, AutoCloseable {
         if (text.isBlank()) {
             throw AccessListException.of(file, "the file is empty");
         }
-        if (text.contains(FileContents.UNREADABLE)) {
+        // A comment may be in an older encoding. In a name, a guess could give another client
+        // rights.
+        if (text.lines()
+                .filter(line -> !line.strip().startsWith("#") && !line.startsWith("\"#"))
+                .anyMatch(line -> line.contains(FileContents.UNREADABLE))) {
             throw AccessListException.of(file, "not a text in UTF-8");
         }
         return text;

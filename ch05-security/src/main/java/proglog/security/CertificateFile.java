@@ -1,49 +1,70 @@
 package proglog.security;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import proglog.Bytes;
 
 /// A PEM file with certificates, in the folder of an authority or of a node. Immutable.
-record CertificateFile(Path path, List<X509Certificate> certificates) {
+///
+/// @param contents what the file held when it was read, which may be more than certificates
+record CertificateFile(Path path, FileContents contents, List<X509Certificate> certificates) {
 
     private static final String ENDING = ".pem";
     private static final int DNS_NAME = 2;
     private static final int ADDRESS = 7;
 
-    /// The files in `directory`, and then those in the folders of nodes below it.
+    /// The files in `directory`, and then those in the folders of nodes below it; at least one.
+    /// Symbolic links are followed.
     static List<CertificateFile> in(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException("no folder %s with certificates".formatted(directory));
         }
-        List<Path> paths;
-        try (Stream<Path> found = Files.walk(directory, 2)) {
-            paths =
-                    found.filter(path -> path.toString().endsWith(ENDING))
-                            .filter(path -> !path.toString().endsWith("-key" + ENDING))
-                            .sorted(
-                                    Comparator.comparingInt(Path::getNameCount)
-                                            .thenComparing(Comparator.naturalOrder()))
-                            .toList();
+        List<Path> paths = new ArrayList<>(entries(directory));
+        for (Path folder : paths.stream().filter(Files::isDirectory).toList()) {
+            paths.addAll(entries(folder));
         }
         List<CertificateFile> files = new ArrayList<>();
-        for (Path path : paths) {
-            files.add(
-                    new CertificateFile(
-                            path,
-                            PemFile.in(FileContents.read(List.of(path)), path).certificates()));
+        for (Path path : paths.stream().filter(CertificateFile::mayBeOne).toList()) {
+            FileContents contents = FileContents.read(List.of(path));
+            PemFile pem = PemFile.in(contents, path);
+            if (!pem.hasOnlyOtherParts()) {
+                files.add(new CertificateFile(path, contents, pem.certificates()));
+            }
+        }
+        if (files.isEmpty()) {
+            throw new IOException(
+                    "no certificate (*.pem) in %s; name the folder that has them with --dir"
+                            .formatted(directory));
         }
         return files;
+    }
+
+    // Without what volumes, repositories and editors keep there for themselves.
+    private static List<Path> entries(Path folder) throws IOException {
+        try (Stream<Path> found = Files.list(folder)) {
+            return found.filter(path -> !path.getFileName().toString().startsWith("."))
+                    .filter(path -> !path.endsWith("lost+found"))
+                    .sorted()
+                    .toList();
+        } catch (FileSystemException failure) {
+            throw new IOException(
+                    "cannot read %s: %s".formatted(folder, AtomicFile.reason(failure)), failure);
+        }
+    }
+
+    private static boolean mayBeOne(Path path) {
+        return path.toString().endsWith(ENDING)
+                && !path.toString().endsWith("-key" + ENDING)
+                && !Files.isDirectory(path);
     }
 
     /// Whether `name` is the name of this file without its ending, or of its folder in `directory`.
@@ -52,10 +73,10 @@ record CertificateFile(Path path, List<X509Certificate> certificates) {
                 || directory.resolve(name).equals(path.getParent());
     }
 
-    /// Replaces the certificates in the file.
-    void write() throws IOException {
-        String text = certificates.stream().map(PemFile::textOf).collect(Collectors.joining());
-        new AtomicFile(path, Bytes.utf8(text), AtomicFile.PUBLIC).replace();
+    /// Puts `others` in the places of the file's certificates. All else in it stays, such as a key.
+    void replaceBy(List<X509Certificate> others) throws IOException {
+        AtomicFile.replace(
+                path, contents.edited(path, text -> PemPart.withCertificates(text, others)));
     }
 
     /// What `certificate` is for, in a few words.

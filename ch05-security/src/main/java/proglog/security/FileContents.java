@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import proglog.Bytes;
 
 /// The contents of a set of files, which were read one after the other. Immutable.
@@ -49,6 +50,16 @@ record FileContents(Map<Path, Bytes> byFile) {
         byte[] bytes = of(file).toByteArray();
         String text = new String(bytes, charset(bytes)).replace(NO_BREAK_SPACE, ' ');
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    }
+
+    /// The bytes of a file after `change` has edited ASCII in its text. What it leaves alone keeps
+    /// its bytes, whatever their encoding is.
+    Bytes edited(Path file, UnaryOperator<String> change) {
+        byte[] bytes = of(file).toByteArray();
+        Charset found = charset(bytes);
+        Charset lossless =
+                found.equals(StandardCharsets.UTF_8) ? StandardCharsets.ISO_8859_1 : found;
+        return Bytes.wrap(change.apply(new String(bytes, lossless)).getBytes(lossless));
     }
 
     // Told by a byte-order mark, or else by the zero byte of a first ASCII character.

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:none ends soon",
-            "1:one ends soon or has expired, or cannot be read",
+            "1:one ends soon, has expired or cannot be read, or there is none",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",

@@ -31,6 +31,12 @@ record PemFile(Path path, String text) {
         return certificates;
     }
 
+    /// Whether the file is in PEM format and holds something else, such as only a key.
+    boolean hasOnlyOtherParts() {
+        return PemPart.in(text).findAny().isPresent()
+                && PemPart.in(text).noneMatch(PemPart::isCertificate);
+    }
+
     /// The first private key in the file: PKCS#8, or an older format of OpenSSL.
     PrivateKey privateKey() throws IOException {
         Optional<PemPart> key = PemPart.in(text).filter(PemPart::isPrivateKey).findFirst();
@@ -64,8 +70,12 @@ record PemFile(Path path, String text) {
     }
 
     static String textOf(X509Certificate certificate) {
+        return textOf("CERTIFICATE", encoded(certificate));
+    }
+
+    static byte[] encoded(X509Certificate certificate) {
         try {
-            return textOf("CERTIFICATE", certificate.getEncoded());
+            return certificate.getEncoded();
         } catch (CertificateEncodingException fault) {
             throw new IllegalStateException("a certificate cannot be encoded", fault);
         }

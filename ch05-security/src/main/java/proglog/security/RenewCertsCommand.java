@@ -1,8 +1,13 @@
 package proglog.security;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -18,12 +23,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Replaces the certificates in the folder by new ones for the same keys, names and"
                 + " purposes. Without a name it renews all, the authority included. A node takes a"
-                + " renewed file within a second, without a restart."
+                + " renewed file within a second, without a restart. All else in a file stays, such"
+                + " as a key, and so do its owner and mode."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:renewed",
-            "1:there is none of that name, or a file cannot be written",
+            "1:there is none to renew, or a file cannot be written",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
@@ -49,49 +55,81 @@ final class RenewCertsCommand extends CertsSubcommand {
     @Override
     int run() throws IOException {
         List<CertificateFile> files = CertificateFile.in(directory());
+        CertificateAuthority authority = nextAuthority();
         for (String name : names) {
-            if (files.stream().noneMatch(file -> file.isCalled(name, directory()))) {
-                throw new IOException("no certificate %s in %s".formatted(name, directory()));
-            }
+            requireRenewable(name, files, authority);
         }
-        CertificateAuthority authority =
-                isChosen(CertificateAuthority.FILE) ? renewedAuthority() : authority();
+        Map<Path, List<CertificateFile>> byTarget = new LinkedHashMap<>(); // links lead to one file
         for (CertificateFile file : files) {
-            CertificateFile next = renewed(file, authority);
-            if (!next.equals(file)) {
-                next.write();
-                print(
-                        List.of(
-                                "%-28s until %s"
-                                        .formatted(
-                                                file.path(),
-                                                next.certificates()
-                                                        .getFirst()
-                                                        .getNotAfter()
-                                                        .toInstant())));
-            }
+            byTarget.computeIfAbsent(file.path().toRealPath(), _ -> new ArrayList<>()).add(file);
+        }
+        boolean isAnyRenewed = false;
+        for (List<CertificateFile> same : byTarget.values()) {
+            isAnyRenewed |=
+                    renew(same.getFirst(), same.stream().anyMatch(this::isChosen), authority);
+        }
+        if (!isAnyRenewed) {
+            throw new IOException(
+                    "nothing was renewed: the authority has signed no certificate in "
+                            + directory());
         }
         out().println("next: copy the renewed files to where they are used");
         return ExitCode.OK;
     }
 
-    private boolean isChosen(String name) {
-        return names.isEmpty() || names.contains(name);
-    }
-
-    private CertificateAuthority renewedAuthority() throws IOException {
+    // An authority that another one has signed can be renewed only by that one.
+    private CertificateAuthority nextAuthority() throws IOException {
         CertificateAuthority old = CertificateAuthority.open(directory());
-        Validity asBefore = Validity.startingAt(now(), old.identity().certificate());
-        return old.renew(asBefore.orLonger(lifetime.from(now(), old.identity().certificate())));
+        X509Certificate own = old.identity().certificate();
+        boolean isChosen = names.isEmpty() || names.contains(CertificateAuthority.FILE);
+        if (!isChosen || !old.hasSigned(own)) {
+            return authority();
+        }
+        return old.renew(Validity.startingAt(now(), own).orLonger(lifetime.from(now(), own)));
     }
 
-    private CertificateFile renewed(CertificateFile file, CertificateAuthority authority) {
-        boolean chosen =
-                names.isEmpty()
-                        || names.stream().anyMatch(name -> file.isCalled(name, directory()));
-        return new CertificateFile(
-                file.path(),
-                file.certificates().stream().map(one -> renewed(one, chosen, authority)).toList());
+    private void requireRenewable(
+            String name, List<CertificateFile> files, CertificateAuthority authority)
+            throws IOException {
+        List<CertificateFile> called =
+                files.stream().filter(file -> file.isCalled(name, directory())).toList();
+        if (called.isEmpty()) {
+            throw new IOException("no certificate %s in %s".formatted(name, directory()));
+        }
+        if (called.stream().noneMatch(file -> isRenewable(file, authority))) {
+            throw new IOException(
+                    "nothing was renewed: %s is signed by another authority, which has to renew it"
+                            .formatted(name));
+        }
+    }
+
+    // A file may have the authority's certificate beside one that another authority has signed.
+    private boolean isRenewable(CertificateFile file, CertificateAuthority authority) {
+        boolean isTheAuthority = file.isCalled(CertificateAuthority.FILE, directory());
+        return file.certificates().stream()
+                .anyMatch(one ->
+                        authority.hasSigned(one) && (isTheAuthority || !authority.isSelf(one)));
+    }
+
+    private boolean isChosen(CertificateFile file) {
+        return names.isEmpty() || names.stream().anyMatch(name -> file.isCalled(name, directory()));
+    }
+
+    /// Returns whether the file has changed.
+    private boolean renew(CertificateFile file, boolean chosen, CertificateAuthority authority)
+            throws IOException {
+        List<X509Certificate> next =
+                file.certificates().stream().map(one -> renewed(one, chosen, authority)).toList();
+        if (next.equals(file.certificates())) {
+            if (chosen && next.stream().noneMatch(authority::hasSigned)) {
+                warn("%s stays as it is: another authority has signed it".formatted(file.path()));
+            }
+            return false;
+        }
+        file.replaceBy(next);
+        Instant end = next.getFirst().getNotAfter().toInstant();
+        print(List.of("%-28s until %s".formatted(file.path(), end)));
+        return true;
     }
 
     private X509Certificate renewed(

@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,10 @@ final class SavedFilesTest {
                 new Saving("with a mark", text -> "\uFEFF" + text),
                 new Saving("on Windows", text -> "\uFEFF" + text.replace("\n", "\r\n")),
                 new Saving("with empty lines", text -> "\n\n" + text.replace("\n", "\n\n")),
+                new Saving("with lines of spaces", text -> " \n" + text + "  \n\t\n"),
+                new Saving("indented", text -> "  " + text.replace("\n", " \n\t")),
+                new Saving("on an old Mac", text -> text.replace("\n", "\r")),
+                new Saving("in Latin-1", text -> "# Jörg's\n" + text, StandardCharsets.ISO_8859_1),
                 new Saving("without its last end", String::stripTrailing),
                 new Saving("in UTF-16", text -> "\uFEFF" + text, StandardCharsets.UTF_16LE),
                 new Saving("in the other UTF-16", text -> text, StandardCharsets.UTF_16),
@@ -157,6 +162,23 @@ final class SavedFilesTest {
         }
 
         assertWorks(files);
+    }
+
+    @ParameterizedTest
+    @MethodSource({"editors", "keepers"})
+    void aRenewedFileIsSavedAsItWas(Saving saving) throws IOException {
+        Pki ours = Pki.in(folder);
+        Identity old = ours.identity("server", Role.SERVER, Pki.NOW);
+        X509Certificate next = ours.identity("another", Role.SERVER, Pki.NOW).certificate();
+        String rest = "# its key\n" + PemFile.textOf(old.key());
+        Path file = Files.createDirectory(folder.resolve("saved")).resolve("server.pem");
+        Path expected = folder.resolve("expected");
+        saving.save(file, PemFile.textOf(old.certificate()) + rest);
+        saving.save(expected, PemFile.textOf(next) + rest);
+
+        CertificateFile.in(folder.resolve("saved")).getFirst().replaceBy(List.of(next));
+
+        assertThat(file).hasSameBinaryContentAs(expected);
     }
 
     @Test
