@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>ch09-loadbalance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>ch10-deploy</artifactId>
     </dependency>
     <!-- what nodes run; tests use the first of them, too, but nodes must not lose it for that -->

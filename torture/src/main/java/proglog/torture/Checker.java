@@ -17,7 +17,7 @@ final class Checker {
     /// All violations; empty if there are none.
     static List<Violation> check(Evidence evidence) {
         Checker checker = new Checker();
-        checker.report("all nodes have the same record at the same offset", evidence.differences());
+        checker.found.addAll(checkReaders(evidence.differences()));
         checker.report("every node has the whole log", LogChecks.lengths(evidence));
         checker.report("a record that was read stays", LogChecks.unread(evidence));
         checker.report("append times never go back", LogChecks.times(evidence.log()));
@@ -32,6 +32,13 @@ final class Checker {
                 OrderChecks.broken(evidence));
         checker.report("no linearizable read is stale", OrderChecks.stale(evidence));
         checker.report("at most one leader per term", LogChecks.termsWithTwoLeaders(evidence));
+        return List.copyOf(checker.found);
+    }
+
+    /// The violations that need no final log: `differences` between what readers got.
+    static List<Violation> checkReaders(List<String> differences) {
+        Checker checker = new Checker();
+        checker.report("all nodes have the same record at the same offset", differences);
         return List.copyOf(checker.found);
     }
 

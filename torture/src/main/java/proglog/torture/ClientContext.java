@@ -1,5 +1,8 @@
 package proglog.torture;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,13 +13,17 @@ final class ClientContext {
     private final NodeConnections connections;
     private final History history;
     private final ObservedRecords observed = new ObservedRecords();
+    private final Sickness sickness;
+    private final RunFigures figures = new RunFigures();
+    private final List<Advances> advances = new CopyOnWriteArrayList<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicLong next = new AtomicLong();
     private final AtomicLong acknowledged = new AtomicLong();
 
-    ClientContext(NodeConnections connections, History history) {
+    ClientContext(NodeConnections connections, History history, Sickness sickness) {
         this.connections = connections;
         this.history = history;
+        this.sickness = sickness;
     }
 
     NodeConnections connections() {
@@ -29,6 +36,26 @@ final class ClientContext {
 
     ObservedRecords observed() {
         return observed;
+    }
+
+    Sickness sickness() {
+        return sickness;
+    }
+
+    RunFigures figures() {
+        return figures;
+    }
+
+    /// Expects that `client` advances within `limit` while a majority is well.
+    Advances expect(String client, Duration limit) {
+        Advances own = new Advances(client, limit);
+        advances.add(own);
+        return own;
+    }
+
+    /// The advances of all clients that are expected to advance.
+    List<Advances> advances() {
+        return List.copyOf(advances);
     }
 
     /// One past the highest acknowledged offset.

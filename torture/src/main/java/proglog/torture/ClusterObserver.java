@@ -1,19 +1,21 @@
 package proglog.torture;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
+import proglog.Deadline;
 import proglog.v1.Server;
 
-/// Observes the cluster as a client does. For one thread only.
+/// Observes the cluster as a client does, and restarts nodes as systemd does. For many threads.
 final class ClusterObserver {
 
     private static final Duration STEP = Duration.ofMillis(50);
-    private static final Duration ELECTION = Duration.ofSeconds(10);
+    private static final Duration ELECTION = Duration.ofSeconds(5);
 
     // About 1 MB. Nodes share the processors, and their compiler does not use the instructions for
     // AES.
@@ -21,10 +23,12 @@ final class ClusterObserver {
 
     private final TortureCluster cluster;
     private final ClientContext context;
+    private final ViolationLog violations;
 
-    ClusterObserver(TortureCluster cluster, ClientContext context) {
+    ClusterObserver(TortureCluster cluster, ClientContext context, ViolationLog violations) {
         this.cluster = cluster;
         this.context = context;
+        this.violations = violations;
     }
 
     /// A condition to wait for.
@@ -44,20 +48,19 @@ final class ClusterObserver {
         return true;
     }
 
-    /// The leader, as reported by one of the nodes; a random node if there is none in time.
-    TortureNode leader(Random random) throws InterruptedException {
-        List<TortureNode> voters = cluster.voters();
-        long end = System.nanoTime() + ELECTION.toNanos();
-        while (System.nanoTime() - end < 0) {
-            for (TortureNode asked : voters) {
-                Optional<TortureNode> leader = leaderBy(asked);
+    /// The leader, as reported by one of `asked`; empty if there is none in time.
+    Optional<TortureNode> leader(List<TortureNode> asked) throws InterruptedException {
+        Deadline deadline = Deadline.after(ELECTION);
+        while (!deadline.hasPassed()) {
+            for (TortureNode node : asked) {
+                Optional<TortureNode> leader = leaderBy(node);
                 if (leader.isPresent()) {
-                    return leader.get();
+                    return leader;
                 }
             }
             Thread.sleep(STEP);
         }
-        return voters.get(random.nextInt(voters.size()));
+        return Optional.empty();
     }
 
     private Optional<TortureNode> leaderBy(TortureNode asked) {
@@ -83,7 +86,7 @@ final class ClusterObserver {
     /// Waits until `node` is, or is no longer, a voter according to another node.
     boolean awaitVoter(TortureNode node, boolean isVoter, Duration timeout)
             throws InterruptedException {
-        return await(
+        return awaitSupervised(
                 timeout,
                 () ->
                         cluster.voters().stream()
@@ -126,9 +129,26 @@ final class ClusterObserver {
         return await(
                 timeout,
                 () -> {
-                    cluster.voters().forEach(TortureNode::restartIfEnded);
+                    restartEnded();
                     return condition.getAsBoolean();
                 });
+    }
+
+    /// Restarts the nodes that have ended by themselves, and checks that they had a reason.
+    void restartEnded() {
+        for (TortureNode node : cluster.voters()) {
+            try {
+                node.restartIfEnded().ifPresent(exitCode -> noteExit(node.name(), exitCode));
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+    }
+
+    private void noteExit(String node, int exitCode) {
+        context.history().note("%s has ended with exit code %s".formatted(node, exitCode));
+        context.figures().count("processes that ended by themselves");
+        HealthChecks.exit(context.sickness(), node, exitCode).ifPresent(violations::add);
     }
 
     /// The number of records on each voter that answers.

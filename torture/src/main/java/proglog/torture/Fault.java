@@ -7,10 +7,21 @@ import java.time.Duration;
 ///
 /// @param number counted from 1
 /// @param kind the kind of fault
+/// @param aim its node, if it hits one
 /// @param chance random seed for the remaining choices, such as the follower
+/// @param delay how long after the first fault of its episode it begins
 /// @param hold how long it lasts
-/// @param before number of acknowledged appends before it is injected
-record Fault(int number, FaultKind kind, long chance, Duration hold, int before) {
+record Fault(int number, FaultKind kind, Aim aim, long chance, Duration delay, Duration hold) {
+
+    /// How the node is chosen, when the fault begins.
+    enum Aim {
+        /// The leader.
+        LEADER,
+        /// A follower, if possible one that no other fault has hit.
+        FOLLOWER,
+        /// The node of the fault before.
+        SAME
+    }
 
     /// A step of a fault, which may fail like the system calls behind it.
     interface Step {

@@ -2,136 +2,113 @@ package proglog.torture;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import proglog.Deadline;
 
-/// Injects faults into the cluster and reverts them. For one thread only.
+/// Injects faults into the cluster and reverts them. For many threads.
 final class FaultInjector {
 
     private static final int SLOW_MILLIS = 300;
     private static final int CLOCK_MINUTES = 90;
+    private static final Duration REFILL = Duration.ofMillis(500);
 
-    private final TortureCluster cluster;
-    private final ClusterObserver observer;
-    private final PartitionFaults partitionFaults;
-    private final MembershipFaults membershipFaults;
-    private final FileFaults fileFaults;
+    private final PartitionFaults partitions;
+    private final MembershipFaults members;
+    private final FileFaults files;
 
     FaultInjector(
             TortureCluster cluster,
             ClusterObserver observer,
             ClientContext context,
             ViolationLog violations) {
-        this.cluster = cluster;
-        this.observer = observer;
-        this.partitionFaults = new PartitionFaults(cluster);
-        this.membershipFaults = new MembershipFaults(cluster, observer, violations);
-        this.fileFaults = new FileFaults(context, violations);
+        this.partitions = new PartitionFaults(cluster);
+        this.members = new MembershipFaults(observer, context.sickness(), violations);
+        this.files = new FileFaults(observer, context, violations);
     }
 
-    /// Injects `fault`, waits as long as it lasts, and reverts it.
-    void inject(Fault fault) throws IOException, InterruptedException {
-        Random random = new Random(fault.chance());
+    /// Injects `fault` into `nodes`, waits as long as it lasts, and reverts it.
+    void inject(Fault fault, List<TortureNode> nodes, Random random)
+            throws IOException, InterruptedException {
+        TortureNode node = nodes.getFirst();
         switch (fault.kind()) {
-            case KILL_LEADER -> restartAfterKill(List.of(observer.leader(random)), fault);
-            case KILL_FOLLOWER -> restartAfterKill(List.of(follower(random)), fault);
-            case KILL_MAJORITY -> restartAfterKill(majority(random), fault);
-            case KILL_ALL -> restartAfterKill(cluster.voters(), fault);
-            case PAUSE_LEADER -> pause(observer.leader(random), fault);
-            case PAUSE_FOLLOWER -> pause(follower(random), fault);
-            case CUT_OFF_LEADER ->
-                    partitionFaults.cutOff(List.of(observer.leader(random)), true, true, fault);
-            case CUT_OFF_FOLLOWER ->
-                    partitionFaults.cutOff(List.of(follower(random)), true, true, fault);
-            case CUT_OFF_ALL -> partitionFaults.cutOff(cluster.voters(), true, true, fault);
-            case MUTE_LEADER ->
-                    partitionFaults.cutOff(List.of(observer.leader(random)), true, false, fault);
-            case DEAFEN_LEADER ->
-                    partitionFaults.cutOff(List.of(observer.leader(random)), false, true, fault);
-            case BRIDGE -> partitionFaults.bridge(shuffled(random), fault);
-            case SLOW_DISK -> slowDisk(random, fault);
-            case FULL_DISK -> fillDisk(shuffled(random).getFirst(), fault);
-            case FAILING_SYNC -> failSyncs(shuffled(random).getFirst(), fault);
-            case FAILING_SNAPSHOT -> fileFaults.failSnapshots(shuffled(random).getFirst(), fault);
-            case DAMAGED_ENTRY ->
-                    fileFaults.damageEntry(shuffled(random).getFirst(), random, fault);
-            case POWER_CUT -> cutPower(List.of(shuffled(random).getFirst()), fault);
-            case POWER_CUT_ALL -> cutPower(cluster.voters(), fault);
-            case ROLLING_RESTART -> membershipFaults.rollingRestart(shuffled(random));
-            case JOIN_AND_LEAVE -> membershipFaults.joinAndLeave(fault);
-            case REPLACE_DISK -> membershipFaults.replaceDisk(follower(random), fault);
-            case CLOCK_JUMP -> jumpClock(random, fault);
+            case KILL_LEADER, KILL_FOLLOWER, KILL_MAJORITY, KILL_ALL ->
+                    fault.hold(() -> nodes.forEach(TortureNode::takeDown), () -> bringUp(nodes));
+            case PAUSE_LEADER, PAUSE_FOLLOWER ->
+                    fault.hold(() -> node.signal("STOP"), () -> node.signal("CONT"));
+            case CUT_OFF_LEADER, CUT_OFF_FOLLOWER, CUT_OFF_ALL ->
+                    partitions.cutOff(nodes, true, true, fault);
+            case MUTE_LEADER -> partitions.cutOff(nodes, true, false, fault);
+            case DEAFEN_LEADER -> partitions.cutOff(nodes, false, true, fault);
+            case BRIDGE -> partitions.bridge(nodes, fault);
+            case SLOW_DISK -> slowDisk(node.shim(), random, fault);
+            case FULL_DISK -> fillDisk(node.mounted(), fault);
+            case FAILING_SYNC -> turnOn(node.shim()::failSyncs, fault);
+            case HANGING_DISK -> turnOn(node.shim()::hangWrites, fault);
+            case FAILING_READS -> turnOn(node.shim()::failReads, fault);
+            case NO_DESCRIPTORS -> turnOn(node.shim()::refuseDescriptors, fault);
+            case FAILING_SNAPSHOT -> files.failSnapshots(node, fault);
+            case DAMAGED_ENTRY -> files.damageEntry(node, random, fault);
+            case FLIPPED_BIT -> files.flipBit(node, random, fault);
+            case POWER_CUT, POWER_CUT_ALL -> cutPower(nodes, fault);
+            case ROLLING_RESTART -> members.rollingRestart(nodes, fault);
+            case JOIN_AND_LEAVE -> members.joinAndLeave(node, fault);
+            case REPLACE_DISK -> members.replaceDisk(node, fault);
+            case CLOCK_JUMP -> jumpClock(node.shim(), random, fault);
         }
     }
 
-    private List<TortureNode> shuffled(Random random) {
-        List<TortureNode> nodes = new ArrayList<>(cluster.voters());
-        Collections.shuffle(nodes, random);
-        return nodes;
-    }
-
-    private TortureNode follower(Random random) throws InterruptedException {
-        List<TortureNode> voters = shuffled(random);
-        TortureNode leader = observer.leader(random);
-        return voters.getFirst() == leader ? voters.getLast() : voters.getFirst();
-    }
-
-    private List<TortureNode> majority(Random random) {
-        return shuffled(random).subList(0, cluster.voters().size() / 2 + 1);
-    }
-
-    private static void start(List<TortureNode> nodes) throws IOException {
+    private static void bringUp(List<TortureNode> nodes) throws IOException {
         for (TortureNode node : nodes) {
-            node.start();
+            node.bringUp();
         }
     }
 
-    private static void restartAfterKill(List<TortureNode> nodes, Fault fault)
+    private static void slowDisk(Shim shim, Random random, Fault fault)
             throws IOException, InterruptedException {
-        fault.hold(() -> nodes.forEach(TortureNode::kill), () -> start(nodes));
-    }
-
-    private static void pause(TortureNode node, Fault fault)
-            throws IOException, InterruptedException {
-        fault.hold(node::pause, node::resume);
-    }
-
-    private void slowDisk(Random random, Fault fault) throws IOException, InterruptedException {
-        TortureNode node = shuffled(random).getFirst();
         Duration by = Duration.ofMillis(1 + random.nextInt(SLOW_MILLIS));
-        fault.hold(() -> node.shim().slowSyncs(by), () -> node.shim().slowSyncs(Duration.ZERO));
+        fault.hold(() -> shim.slowSyncs(by), () -> shim.slowSyncs(Duration.ZERO));
     }
 
-    // The node itself recovers from a full or failing disk, or exits and is restarted.
-    private static void fillDisk(TortureNode node, Fault fault)
+    // The run also takes the room that retention frees.
+    private static void fillDisk(MountedDisk disk, Fault fault)
             throws IOException, InterruptedException {
-        fault.hold(node.mounted()::fill, node.mounted()::free);
+        try {
+            Deadline end = Deadline.after(fault.hold());
+            while (!end.hasPassed()) {
+                disk.fill();
+                Thread.sleep(REFILL);
+            }
+        } finally {
+            disk.free();
+        }
     }
 
-    private static void failSyncs(TortureNode node, Fault fault)
+    /// A fault of the shim that is on or off.
+    private interface Switch {
+        void set(boolean isOn) throws IOException;
+    }
+
+    private static void turnOn(Switch failure, Fault fault)
             throws IOException, InterruptedException {
-        fault.hold(() -> node.shim().failSyncs(true), () -> node.shim().failSyncs(false));
+        fault.hold(() -> failure.set(true), () -> failure.set(false));
     }
 
     private static void cutPower(List<TortureNode> nodes, Fault fault)
             throws IOException, InterruptedException {
         fault.hold(
                 () -> {
-                    nodes.forEach(TortureNode::kill);
+                    nodes.forEach(TortureNode::takeDown);
                     for (TortureNode node : nodes) {
                         node.mounted().cutPower();
                     }
                 },
-                () -> start(nodes));
+                () -> bringUp(nodes));
     }
 
-    private void jumpClock(Random random, Fault fault) throws IOException, InterruptedException {
-        TortureNode node = shuffled(random).getFirst();
+    private static void jumpClock(Shim shim, Random random, Fault fault)
+            throws IOException, InterruptedException {
         Duration by = Duration.ofMinutes(random.nextInt(-CLOCK_MINUTES, CLOCK_MINUTES));
-        fault.hold(
-                () -> node.shim().setClockAhead(by),
-                () -> node.shim().setClockAhead(Duration.ZERO));
+        fault.hold(() -> shim.setClockAhead(by), () -> shim.setClockAhead(Duration.ZERO));
     }
 }

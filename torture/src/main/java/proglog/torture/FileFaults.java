@@ -1,73 +1,56 @@
 package proglog.torture;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.Random;
-import java.util.stream.Stream;
+import proglog.Deadline;
+import proglog.OffsetRange;
 
-/// Faults of single files of a running node. For one thread only.
-record FileFaults(ClientContext context, ViolationLog violations) {
+/// Faults of single files of a node. For many threads.
+record FileFaults(ClusterObserver observer, ClientContext context, ViolationLog violations) {
 
-    private static final int RECORDS = 20_000; // more than a segment has
+    private static final int RECORDS = 10_000; // more than a segment has
 
-    /// Inverts a byte in the oldest segment of `node`, which has to return all records
-    /// nevertheless.
+    /// Flips a bit in the log of the running `node`. Unless another fault interferes, the node has
+    /// to return its last records nevertheless.
     void damageEntry(TortureNode node, Random random, Fault fault)
             throws IOException, InterruptedException {
-        Path store = oldestStore(node);
-        int half = usedBytes(store) / 2;
-        int position = half + random.nextInt(half);
-        try (RandomAccessFile file = new RandomAccessFile(store.toFile(), "rwd")) {
-            fault.hold(
-                    () -> {
-                        invert(file, position);
-                        var _ =
-                                FinalLogReader.of(
-                                        node,
-                                        Math.min(context.next(), RECORDS),
-                                        context,
-                                        violations);
-                    },
-                    () -> invert(file, position));
+        Deadline end = Deadline.after(fault.hold());
+        long faults = context.sickness().count();
+        boolean isAlone = fault.delay().isZero();
+        try (FlippedBit _ = FlippedBit.in(node.disk().data(), random)) {
+            long next = context.next();
+            RangeReading reading =
+                    RangeReading.of(
+                            node.name(),
+                            context.connections().log(node.number())::stream,
+                            new OffsetRange(Math.max(0, next - RECORDS), next),
+                            context.observed());
+            if (isAlone && context.sickness().count() == faults) {
+                reading.failure().ifPresent(why -> violations.add("every log can be read", why));
+            }
+            Thread.sleep(Duration.ofNanos(end.remainingNanos()));
         }
     }
 
-    private static Path oldestStore(TortureNode node) throws IOException {
-        Path copies = node.disk().data().resolve("records"); // of engines that keep them apart
-        try (Stream<Path> files =
-                Files.list(Files.exists(copies) ? copies : copies.resolveSibling("log"))) {
-            return files.filter(file -> file.toString().endsWith(".store"))
-                    .min(Comparator.naturalOrder())
-                    .orElseThrow();
+    /// Kills `node` and starts it with a flipped bit in its log. It has to catch up by itself.
+    void flipBit(TortureNode node, Random random, Fault fault)
+            throws IOException, InterruptedException {
+        node.takeDown();
+        try (FlippedBit _ = FlippedBit.in(node.disk().data(), random)) {
+            node.bringUp();
+            Thread.sleep(fault.hold());
+            // The other fault of the episode may keep the node down, or the others from a majority.
+            if (!observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START))) {
+                violations.addTimeout("a node with a damaged file rejoins", node, fault);
+            }
         }
-    }
-
-    // The active segment may end in zeros, which the node is about to replace.
-    private static int usedBytes(Path store) throws IOException {
-        byte[] bytes = Files.readAllBytes(store);
-        int used = bytes.length;
-        while (bytes[used - 1] == 0) {
-            used--;
-        }
-        return used;
-    }
-
-    private static void invert(RandomAccessFile file, long position) throws IOException {
-        file.seek(position);
-        int before = file.read();
-        file.seek(position);
-        file.write(~before);
     }
 
     /// Makes the directory of the snapshots of `node` immutable.
     void failSnapshots(TortureNode node, Fault fault) throws IOException, InterruptedException {
-        String snapshots =
-                Files.createDirectories(node.disk().data().resolve("snapshots")).toString();
         fault.hold(
-                () -> SystemCommand.run("chattr", "+i", snapshots),
-                () -> SystemCommand.run("chattr", "-i", snapshots));
+                () -> node.mounted().setImmutable("snapshots", true),
+                () -> node.mounted().setImmutable("snapshots", false));
     }
 }

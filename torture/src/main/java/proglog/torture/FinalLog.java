@@ -3,11 +3,12 @@ package proglog.torture;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import proglog.LogRecord;
 
 /// The complete log of one node at the end of the run. Immutable.
 ///
 /// @param node the node's name
-/// @param entries all records from offset 0 on, without gaps
+/// @param entries all records from offset 0 on; those that retention deleted, as readers got them
 record FinalLog(String node, List<Entry> entries) {
 
     FinalLog {
@@ -18,7 +19,17 @@ record FinalLog(String node, List<Entry> entries) {
     ///
     /// @param id the id of its value, if a writer sent it
     /// @param appendedAt its append time
-    record Entry(Optional<ValueId> id, Instant appendedAt) {}
+    record Entry(Optional<ValueId> id, Instant appendedAt) {
+
+        static Entry of(LogRecord record) {
+            return new Entry(ValueId.of(record.value()), record.appendedAt());
+        }
+
+        @Override
+        public String toString() {
+            return id.map(ValueId::toString).orElse("an unknown value") + " of " + appendedAt;
+        }
+    }
 
     /// Whether the value `id` is at `offset`.
     boolean has(ValueId id, long offset) {
@@ -35,6 +46,6 @@ record FinalLog(String node, List<Entry> entries) {
         return entries.get((int) offset)
                 .id()
                 .map(ValueId::toString)
-                .orElse("a value that no writer sent");
+                .orElse("a value that no writer sent, or no reader got before it was deleted");
     }
 }

@@ -4,10 +4,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.EnumSet;
-import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
@@ -15,6 +11,7 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -43,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
         footer = {
             "  sudo ./proglog torture --faults 40",
             "  sudo ./proglog torture --minutes 30 --nodes 5 --seed 7",
+            "  sudo ./proglog torture --minutes 5 --upgrade-from ../proglog-released",
             "  ./proglog torture --minutes 5 --engine atomix --keep torture-logs"
         })
 public final class Main implements Callable<Integer> {
@@ -50,62 +48,9 @@ public final class Main implements Callable<Integer> {
     // A strong reference: otherwise the logger is collected and loses its level.
     private static final Logger GRPC = Logger.getLogger("io.grpc");
 
-    /// The main class of the nodes.
-    static final String NODE = "proglog.consensus.Main";
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = "--minutes",
-            paramLabel = "<n>",
-            defaultValue = "10",
-            description = "Duration of the run. Default: ${DEFAULT-VALUE}.")
-    private long minutes;
-
-    @Option(
-            names = "--faults",
-            paramLabel = "<n>",
-            description = "Stop after this number of faults, which are shorter then.")
-    private @Nullable Integer faults;
-
-    @Option(
-            names = "--seed",
-            paramLabel = "<n>",
-            description =
-                    "Seed of the fault schedule. Default: a random one, which the report shows.")
-    private @Nullable Long seed;
-
-    @Option(
-            names = "--nodes",
-            paramLabel = "<n>",
-            defaultValue = "3",
-            description = "3 or 5. Default: ${DEFAULT-VALUE}.")
-    private int nodes;
-
-    @Option(
-            names = "--engine",
-            paramLabel = "<name>",
-            defaultValue = "jraft",
-            description = "jraft, atomix or course. Default: ${DEFAULT-VALUE}.")
-    private String engine = "jraft";
-
-    @Option(
-            names = "--pause",
-            paramLabel = "<ms>",
-            description =
-                    "Pause of each of the four writers after an append. Raise it if the clients"
-                        + " leave no processor time to nodes that start. Default: 5, with --faults"
-                        + " 2.")
-    private Optional<Long> pauseMillis = Optional.empty();
-
-    @Option(
-            names = "--acl",
-            paramLabel = "<dir>",
-            defaultValue = "${env:PROGLOG_ACL:-ch05-security/acl}",
-            description = "Directory of model.conf and policy.csv. Default: ${DEFAULT-VALUE}.")
-    private Path accessList = Path.of("ch05-security/acl");
+    @Mixin private TortureOptions options = new TortureOptions();
 
     @Option(names = "--json", description = "Print the report as JSON, not as Markdown.")
     private boolean asJson;
@@ -147,7 +92,7 @@ public final class Main implements Callable<Integer> {
             Capabilities capabilities = Capabilities.here();
             capabilities.requireEverything();
             capabilities.lacks().forEach(lack -> err.println("proglog torture: " + lack));
-            TortureSettings settings = change.apply(settings());
+            TortureSettings settings = change.apply(options.settings());
             Path directory = directory();
             TortureReport report = TortureRun.of(settings, directory, capabilities, progress);
             progress.show("");
@@ -160,21 +105,6 @@ public final class Main implements Callable<Integer> {
         } catch (IllegalArgumentException mistake) {
             throw new CommandLine.ParameterException(spec.commandLine(), mistake.getMessage());
         }
-    }
-
-    private TortureSettings settings() {
-        Timing timing = faults == null ? Timing.thorough() : Timing.quick();
-        return new TortureSettings(
-                Optional.ofNullable(seed).orElseGet(() -> new Random().nextLong(1_000_000)),
-                EnumSet.allOf(FaultKind.class),
-                nodes,
-                Optional.ofNullable(faults),
-                Duration.ofMinutes(minutes),
-                pauseMillis.map(Duration::ofMillis).map(timing::withPause).orElse(timing),
-                TIMEOUT,
-                NodeProgram.of(NODE),
-                engine,
-                accessList);
     }
 
     private Path directory() throws IOException {

@@ -4,36 +4,40 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// Faults in which nodes join, leave or restart on request. For one thread only.
+/// Faults in which nodes join, leave or restart on request. For many threads.
 final class MembershipFaults {
 
     private static final Duration MEMBERSHIP = Duration.ofSeconds(30);
 
-    private final TortureCluster cluster;
     private final ClusterObserver observer;
+    private final Sickness sickness;
     private final ViolationLog violations;
 
-    MembershipFaults(TortureCluster cluster, ClusterObserver observer, ViolationLog violations) {
-        this.cluster = cluster;
+    MembershipFaults(ClusterObserver observer, Sickness sickness, ViolationLog violations) {
         this.observer = observer;
+        this.sickness = sickness;
         this.violations = violations;
     }
 
     /// Restarts the nodes one after the other.
-    void rollingRestart(List<TortureNode> nodes) throws IOException, InterruptedException {
+    void rollingRestart(List<TortureNode> nodes, Fault fault)
+            throws IOException, InterruptedException {
         for (TortureNode node : nodes) {
+            sickness.begins(node.name());
             stop(node);
             node.start();
-            observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START));
+            if (observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START))) {
+                sickness.ends(node.name());
+            }
+            Thread.sleep(fault.hold().dividedBy(nodes.size()));
         }
     }
 
     /// The spare node joins with an empty disk, and leaves.
-    void joinAndLeave(Fault fault) throws IOException, InterruptedException {
-        TortureNode spare = cluster.spare();
+    void joinAndLeave(TortureNode spare, Fault fault) throws IOException, InterruptedException {
         fault.hold(
                 () -> {
-                    spare.startTemporarily();
+                    spare.start(NodeStarter.Mode.JOIN_TEMPORARILY);
                     // A busy machine starts a process slowly, which is not the cluster's time.
                     observer.awaitAnswer(spare, TortureRun.START);
                     if (!observer.awaitVoter(spare, true, observer.withCopying(MEMBERSHIP))
@@ -54,7 +58,7 @@ final class MembershipFaults {
     /// `node` leaves, and joins again with an empty disk.
     void replaceDisk(TortureNode node, Fault fault) throws IOException, InterruptedException {
         stop(node);
-        node.startTemporarily();
+        node.start(NodeStarter.Mode.JOIN_TEMPORARILY);
         observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START));
         stop(node);
         if (observer.awaitVoter(node, false, MEMBERSHIP)) {

@@ -1,22 +1,24 @@
 package proglog.torture;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A disk that can fill up and lose power: a file system in an image file. For one thread only.
+/// A disk that can fill up and lose power: a file system in an image file. For many threads.
 ///
 /// It is mounted so that the kernel delays writes for five minutes unless they are synced. A copy
 /// of the image, made before unmounting, is what a disk holds after a power cut.
 final class MountedDisk implements NodeDisk {
 
-    private static final String FILL = "fill";
+    private static final String FILL = "fill-";
 
     private final Path point;
     private final Path image;
     private final int mebibytes;
     private final Thread exitHook = new Thread(this::unmountAtTheEnd);
-    private boolean mounted;
+    private volatile boolean mounted; // written under this lock, and when the JVM exits
+    private int fills; // guarded by this
 
     private MountedDisk(Path point, Path image, int mebibytes) {
         this.point = point;
@@ -42,9 +44,9 @@ final class MountedDisk implements NodeDisk {
         return point.resolve("data");
     }
 
-    /// Fills the disk.
-    void fill() throws IOException {
-        Path fill = point.resolve(FILL);
+    /// Takes the room that is left.
+    synchronized void fill() throws IOException {
+        Path fill = point.resolve(FILL + fills++);
         long free = Files.getFileStore(point).getUnallocatedSpace();
         // How much the file system needs for so large a file is not known in advance.
         for (long spare = 0; spare < free; spare = spare * 2 + 4096) {
@@ -57,12 +59,26 @@ final class MountedDisk implements NodeDisk {
     }
 
     /// Frees the space again.
-    void free() throws IOException {
-        Files.deleteIfExists(point.resolve(FILL));
+    synchronized void free() throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(point, FILL + "*")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /// Forbids or permits changes in the directory `name` of the data.
+    synchronized void setImmutable(String name, boolean isImmutable) throws IOException {
+        Path directory = data().resolve(name);
+        if (!Files.exists(directory)) {
+            free(); // another fault may have left no room for it
+            Files.createDirectory(directory);
+        }
+        SystemCommand.run("chattr", isImmutable ? "+i" : "-i", directory.toString());
     }
 
     /// Loses all unsynced data. No process may have a file open.
-    void cutPower() throws IOException {
+    synchronized void cutPower() throws IOException {
         Path copy = image.resolveSibling("copy.img");
         SystemCommand.run("cp", "--sparse=always", image.toString(), copy.toString());
         unmount();
@@ -72,7 +88,7 @@ final class MountedDisk implements NodeDisk {
     }
 
     @Override
-    public void wipe() throws IOException {
+    public synchronized void wipe() throws IOException {
         unmount();
         Files.delete(image);
         format();

@@ -1,5 +1,6 @@
 package proglog.torture;
 
+import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
@@ -43,6 +44,11 @@ final class NodeConnections implements AutoCloseable {
     /// The number of nodes.
     int count() {
         return channels.size();
+    }
+
+    /// The channel to the node with this number.
+    Channel channel(int node) {
+        return channels.get(node - 1);
     }
 
     /// The log on the node with this number.

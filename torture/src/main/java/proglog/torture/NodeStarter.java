@@ -1,5 +1,6 @@
 package proglog.torture;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,23 +8,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import proglog.cli.ProcessControl;
 
-/// Starts nodes as processes of `proglog run ch08`, which are killed when this one exits.
-/// Immutable.
+/// Starts nodes as processes of `proglog serve`. Immutable.
 ///
-/// @param program main class, JVM flags and options
+/// @param settings those of the run
 /// @param certificates their directory
-/// @param accessList directory of model.conf and policy.csv
-/// @param engine the consensus engine
 /// @param hosts the addresses of all nodes
-record NodeStarter(
-        NodeProgram program,
-        Path certificates,
-        Path accessList,
-        String engine,
-        List<String> hosts) {
+record NodeStarter(TortureSettings settings, Path certificates, List<String> hosts) {
 
     private static final int GOSSIP_PORT = 8401;
-    private static final int MEBIBYTE = 1024 * 1024;
     private static final List<String> JVM_FLAGS =
             List.of(
                     "-Xmx256m",
@@ -47,59 +39,84 @@ record NodeStarter(
         /// Joins for good.
         JOIN,
         /// Joins, and gives up its vote when it stops.
-        JOIN_TEMPORARILY
+        JOIN_TEMPORARILY,
+        /// Is the only node of a cluster that was restored from a backup.
+        RESTORED
     }
 
-    /// Starts `node`, and appends its output to its log file.
-    ProcessControl start(TortureNode node, Mode mode) throws IOException {
+    /// Starts `node`, and appends its output to its log file. In an upgrade, its first start is one
+    /// of the former version.
+    Process start(TortureNode node, Mode mode, boolean isFirst) throws IOException {
+        NodeProgram program =
+                settings.former()
+                        .filter(_ -> isFirst && (mode == Mode.BOOTSTRAP || mode == Mode.JOIN))
+                        .orElse(settings.program());
+        return run(program, List.of("serve"), node, mode);
+    }
+
+    /// Starts `proglog restore` for `node`.
+    Process restore(TortureNode node, Path backup) throws IOException {
+        List<String> words = List.of("restore", "--from", backup.toString());
+        return run(settings.program(), words, node, Mode.RESTORED);
+    }
+
+    private Process run(NodeProgram program, List<String> words, TortureNode node, Mode mode)
+            throws IOException {
         List<String> command = new ArrayList<>(node.commandPrefix());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_FLAGS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.add("-cp");
+        command.add(
+                program.classPath().stream()
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator)));
         command.addAll(program.java());
-        command.addAll(arguments(node, mode));
+        command.addAll(words);
+        command.addAll(common(node));
+        command.addAll(membership(node, mode));
+        command.addAll(program.options());
         ProcessBuilder builder =
                 new ProcessBuilder(ProcessControl.inOwnSession(command))
+                        .directory(
+                                certificates
+                                        .resolve("..")
+                                        .toFile()) // by default they are in ./certs
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
         builder.environment().putAll(node.environment());
         Process process = builder.start();
         process.getOutputStream().close();
-        return ProcessControl.ofChild(process);
+        return process;
     }
 
-    private List<String> arguments(TortureNode node, Mode mode) {
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "--node-name", node.name(),
-                                "--bind", node.host(),
-                                "--port", String.valueOf(node.port()),
-                                "--gossip-port", String.valueOf(GOSSIP_PORT),
-                                "--raft-port", "8402",
-                                "--admin-port", "8403",
-                                "--data", node.disk().data().toString(),
-                                "--certs", certificates.toString(),
-                                "--acl-model", accessList.resolve("model.conf").toString(),
-                                "--acl-policy", accessList.resolve("policy.csv").toString(),
-                                "--cluster-id", "torture",
-                                "--engine", engine,
-                                "--segment-bytes", String.valueOf(MEBIBYTE),
-                                "--snapshot-bytes", String.valueOf(MEBIBYTE / 4)));
-        if (mode == Mode.BOOTSTRAP) {
-            arguments.add("--bootstrap");
-        } else {
-            arguments.add("--join");
-            arguments.add(
-                    hosts.stream()
-                            .filter(host -> !host.equals(node.host()))
-                            .map(host -> host + ":" + GOSSIP_PORT)
-                            .collect(Collectors.joining(",")));
-        }
-        if (mode == Mode.JOIN_TEMPORARILY) {
-            arguments.add("--leave-on-stop");
-        }
-        arguments.addAll(program.options());
-        return arguments;
+    private List<String> common(TortureNode node) {
+        Path accessList = settings.accessList().toAbsolutePath();
+        return List.of(
+                "--node-name", node.name(),
+                "--bind-addr", node.host(),
+                "--rpc-port", String.valueOf(node.port()),
+                "--gossip-port", String.valueOf(GOSSIP_PORT),
+                "--data-dir", node.disk().data().toString(),
+                "--acl-model-file", accessList.resolve("model.conf").toString(),
+                "--acl-policy-file", accessList.resolve("policy.csv").toString(),
+                "--engine", settings.engine(),
+                "--segment-bytes", String.valueOf(settings.budget().segmentBytes()),
+                "--snapshot-bytes", String.valueOf(settings.budget().snapshotBytes()));
+    }
+
+    private List<String> membership(TortureNode node, Mode mode) {
+        String cluster = "--cluster-id=torture";
+        String retention = "--retain-bytes=" + settings.budget().retainBytes();
+        String others =
+                hosts.stream()
+                        .filter(host -> !host.equals(node.host()))
+                        .map(host -> host + ":" + GOSSIP_PORT)
+                        .collect(Collectors.joining(",", "--start-join-addrs=", ""));
+        return switch (mode) {
+            case BOOTSTRAP -> List.of(cluster, retention, "--bootstrap");
+            case JOIN -> List.of(cluster, retention, others);
+            case JOIN_TEMPORARILY -> List.of(cluster, retention, others, "--leave-on-stop");
+            case RESTORED -> List.of("--cluster-id=restored");
+        };
     }
 }

@@ -1,9 +1,11 @@
 package proglog.torture;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// Network faults between nodes; clients still reach all nodes. For one thread only.
+/// Network faults between nodes; clients still reach all nodes. For many threads.
 final class PartitionFaults {
 
     private final TortureCluster cluster;
@@ -15,38 +17,46 @@ final class PartitionFaults {
     /// Drops messages sent or received by `nodes`, or both.
     void cutOff(List<TortureNode> nodes, boolean sending, boolean receiving, Fault fault)
             throws IOException, InterruptedException {
-        fault.hold(
-                () -> {
-                    for (TortureNode node : nodes) {
-                        for (TortureNode other : cluster.all()) {
-                            cut(node, other, sending, receiving);
-                        }
-                    }
-                },
-                cluster.network()::heal);
+        List<Link> links = new ArrayList<>();
+        if (sending) {
+            links.addAll(links(nodes, cluster.all()));
+        }
+        if (receiving) {
+            links.addAll(links(cluster.all(), nodes));
+        }
+        cut(links, fault);
     }
 
     /// Separates `nodes` into two halves; the node in the middle of the list reaches both.
     void bridge(List<TortureNode> nodes, Fault fault) throws IOException, InterruptedException {
-        int half = nodes.size() / 2;
-        fault.hold(
-                () -> {
-                    for (TortureNode left : nodes.subList(0, half)) {
-                        for (TortureNode right : nodes.subList(half + 1, nodes.size())) {
-                            cut(left, right, true, true);
-                        }
-                    }
-                },
-                cluster.network()::heal);
+        List<TortureNode> left = nodes.subList(0, nodes.size() / 2);
+        List<TortureNode> right = nodes.subList(nodes.size() / 2 + 1, nodes.size());
+        cut(
+                Stream.concat(links(left, right).stream(), links(right, left).stream()).toList(),
+                fault);
     }
 
-    private void cut(TortureNode node, TortureNode other, boolean sending, boolean receiving)
-            throws IOException {
-        if (node != other && sending) {
-            cluster.network().cut(node.number(), other.number());
-        }
-        if (node != other && receiving) {
-            cluster.network().cut(other.number(), node.number());
-        }
+    /// One direction between the nodes with these numbers.
+    private record Link(int from, int to) {}
+
+    private static List<Link> links(List<TortureNode> senders, List<TortureNode> receivers) {
+        return senders.stream()
+                .flatMap(from -> receivers.stream().map(to -> new Link(from.number(), to.number())))
+                .filter(link -> link.from() != link.to())
+                .toList();
+    }
+
+    private void cut(List<Link> links, Fault fault) throws IOException, InterruptedException {
+        fault.hold(
+                () -> {
+                    for (Link link : links) {
+                        cluster.network().cut(link.from(), link.to());
+                    }
+                },
+                () -> {
+                    for (Link link : links) {
+                        cluster.network().mend(link.from(), link.to());
+                    }
+                });
     }
 }

@@ -13,13 +13,16 @@ import java.util.Map;
 import java.util.Objects;
 
 /// Injects faults into the system calls of one node, with a preloaded C library that reads a
-/// control file. For one thread only.
+/// control file. For many threads.
 final class Shim {
 
     private static final int FAILING = 0;
     private static final int SLOW = 8;
     private static final int AHEAD = 16;
-    private static final int BYTES = 24;
+    private static final int HANGING = 24;
+    private static final int UNREADABLE = 32;
+    private static final int NO_DESCRIPTORS = 40;
+    private static final int BYTES = 48;
 
     private final Path library;
     private final Path control;
@@ -55,13 +58,31 @@ final class Shim {
         return new Shim(library, control);
     }
 
-    /// The environment of a process that uses the shim.
-    Map<String, String> environment() {
-        return Map.of("LD_PRELOAD", library.toString(), "TORTURE_CONTROL", control.toString());
+    /// The environment of a process that uses the shim, and has its files below `data`.
+    Map<String, String> environment(Path data) {
+        return Map.of(
+                "LD_PRELOAD",
+                library.toString(),
+                "TORTURE_CONTROL",
+                control.toString(),
+                "TORTURE_DATA",
+                data + "/");
     }
 
     void failSyncs(boolean fail) throws IOException {
         put(FAILING, fail ? 1 : 0);
+    }
+
+    void hangWrites(boolean hang) throws IOException {
+        put(HANGING, hang ? 1 : 0);
+    }
+
+    void failReads(boolean fail) throws IOException {
+        put(UNREADABLE, fail ? 1 : 0);
+    }
+
+    void refuseDescriptors(boolean refuse) throws IOException {
+        put(NO_DESCRIPTORS, refuse ? 1 : 0);
     }
 
     void slowSyncs(Duration by) throws IOException {

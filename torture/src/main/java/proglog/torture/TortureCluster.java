@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import proglog.security.CertsCommand;
 
-/// The nodes with their network and disks. For one thread only.
+/// The nodes with their network and disks. For many threads, once it is prepared.
 final class TortureCluster implements AutoCloseable {
 
     private static final int PORT = 8400;
@@ -20,7 +22,7 @@ final class TortureCluster implements AutoCloseable {
 
     private final Path certificates;
     private final Optional<VirtualNetwork> network;
-    private final List<TortureNode> nodes = new ArrayList<>();
+    private final List<TortureNode> nodes = new ArrayList<>(); // the last is the restored one
 
     private TortureCluster(Path certificates, Optional<VirtualNetwork> network) {
         this.certificates = certificates;
@@ -50,14 +52,9 @@ final class TortureCluster implements AutoCloseable {
             TortureSettings settings, Path directory, Capabilities capabilities, int count)
             throws IOException {
         List<String> hosts = IntStream.rangeClosed(1, count).mapToObj(this::host).toList();
-        makeCertificates(hosts);
-        NodeStarter starter =
-                new NodeStarter(
-                        settings.program(),
-                        certificates,
-                        settings.accessList(),
-                        settings.engine(),
-                        hosts);
+        String apart = loopback(count + 1);
+        makeCertificates(Stream.concat(hosts.stream(), Stream.of(apart)).toList());
+        NodeStarter starter = new NodeStarter(settings, certificates, hosts);
         Optional<Path> library =
                 capabilities.can(FaultKind.Need.SHIM)
                         ? Optional.of(Shim.compile(directory))
@@ -70,15 +67,24 @@ final class TortureCluster implements AutoCloseable {
                             : Optional.empty();
             nodes.add(TortureNode.of(place(number, own), disk(own, capabilities), shim, starter));
         }
+        Path own = Files.createDirectories(directory.resolve("restored"));
+        nodes.add(
+                TortureNode.of(
+                        new TortureNode.Place(
+                                count + 1, apart, PORT, List.of(), own.resolve("said.log")),
+                        new NodeDisk.Folder(own.resolve("data")),
+                        Optional.empty(),
+                        starter));
     }
 
     // Without a network of their own, nodes have different loopback addresses.
     private String host(int number) {
+        return network.map(real -> real.address(number)).orElse(loopback(number));
+    }
+
+    private static String loopback(int number) {
         long process = ProcessHandle.current().pid();
-        return network.map(real -> real.address(number))
-                .orElse(
-                        "127.%s.%s.%s"
-                                .formatted(process / 250 % 250 + 1, process % 250 + 1, number));
+        return "127.%s.%s.%s".formatted(process / 250 % 250 + 1, process % 250 + 1, number);
     }
 
     private void makeCertificates(List<String> hosts) throws IOException {
@@ -108,17 +114,29 @@ final class TortureCluster implements AutoCloseable {
 
     /// The regular nodes, without the spare.
     List<TortureNode> voters() {
-        return nodes.subList(0, nodes.size() - 1);
+        return nodes.subList(0, nodes.size() - 2);
     }
 
     /// The spare node, which joins and leaves.
     TortureNode spare() {
+        return all().getLast();
+    }
+
+    /// A node outside the cluster, into which backups are restored.
+    TortureNode restored() {
         return nodes.getLast();
     }
 
-    /// All nodes.
+    /// The regular nodes and the spare.
     List<TortureNode> all() {
-        return List.copyOf(nodes);
+        return nodes.subList(0, nodes.size() - 1);
+    }
+
+    /// The cluster's address for the client library.
+    String target() {
+        return voters().stream()
+                .map(node -> node.host() + ":" + node.port())
+                .collect(Collectors.joining(",", "proglog:///", ""));
     }
 
     /// The nodes' own network.

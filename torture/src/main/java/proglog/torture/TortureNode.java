@@ -1,15 +1,15 @@
 package proglog.torture;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import proglog.cli.ProcessControl;
 
-/// A node with its address, disk and process. For one thread only, except for immutable state.
+/// A node with its address, disk and process. For many threads: two faults may hit it at once.
 final class TortureNode {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -18,8 +18,9 @@ final class TortureNode {
     private final NodeDisk disk;
     private final Optional<Shim> shim;
     private final NodeStarter starter;
-    private Optional<ProcessControl> process = Optional.empty();
+    private Optional<Child> process = Optional.empty(); // guarded by this, as those below
     private boolean isStarted; // started before
+    private int downs; // faults that keep it down
 
     private TortureNode(Place place, NodeDisk disk, Optional<Shim> shim, NodeStarter starter) {
         this.place = place;
@@ -41,6 +42,9 @@ final class TortureNode {
             commandPrefix = List.copyOf(commandPrefix);
         }
     }
+
+    /// A process, which is killed when this JVM exits.
+    private record Child(Process process, ProcessControl control) {}
 
     /// Creates a node; does not start it.
     static TortureNode of(Place place, NodeDisk disk, Optional<Shim> shim, NodeStarter starter) {
@@ -78,7 +82,7 @@ final class TortureNode {
 
     /// The environment of its process.
     Map<String, String> environment() {
-        return shim.map(Shim::environment).orElse(Map.of());
+        return shim.map(own -> own.environment(disk.data())).orElse(Map.of());
     }
 
     /// The library that injects faults into its system calls.
@@ -95,66 +99,82 @@ final class TortureNode {
     }
 
     /// Starts the node, unless it is running.
-    void start() throws IOException {
-        start(
-                !isStarted && place.number() == 1
-                        ? NodeStarter.Mode.BOOTSTRAP
-                        : NodeStarter.Mode.JOIN);
+    synchronized void start() throws IOException {
+        start(!isStarted && number() == 1 ? NodeStarter.Mode.BOOTSTRAP : NodeStarter.Mode.JOIN);
     }
 
-    /// Starts the node, unless it is running. It gives up its vote when it stops.
-    void startTemporarily() throws IOException {
-        start(NodeStarter.Mode.JOIN_TEMPORARILY);
-    }
-
-    private void start(NodeStarter.Mode mode) throws IOException {
-        if (isRunning()) {
+    /// Starts the node, unless it is running or a fault keeps it down.
+    synchronized void start(NodeStarter.Mode mode) throws IOException {
+        if (isRunning() || downs > 0) {
             return;
         }
+        if (shim.isPresent()) {
+            shim.get().refuseDescriptors(false); // a new process has all of its own
+        }
+        Process started = starter.start(this, mode, !isStarted);
         isStarted = true;
-        process = Optional.of(starter.start(this, mode));
+        process = Optional.of(new Child(started, ProcessControl.ofChild(started)));
     }
 
-    /// Restarts the node if its process has exited without being killed or stopped.
-    void restartIfEnded() {
-        if (process.isPresent() && !isRunning()) {
-            try {
-                start();
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
+    /// Starts `proglog restore` for its data directory.
+    Process restore(Path backup) throws IOException {
+        return starter.restore(this, backup);
+    }
+
+    /// Restarts the node if its process has ended by itself, and returns the exit code then.
+    synchronized OptionalInt restartIfEnded() throws IOException {
+        if (process.isEmpty() || isRunning()) {
+            return OptionalInt.empty();
         }
+        int exitCode = process.get().process().exitValue();
+        kill();
+        start();
+        return OptionalInt.of(exitCode);
     }
 
-    boolean isRunning() {
-        return process.map(ProcessControl::isAlive).orElse(false);
+    synchronized boolean isRunning() {
+        return process.map(child -> child.process().isAlive()).orElse(false);
     }
 
-    void kill() {
-        if (process.isPresent()) {
-            process.get().kill();
-            process = Optional.empty();
-        }
+    /// Kills the node, and keeps it down until [#bringUp].
+    synchronized void takeDown() {
+        downs++;
+        kill();
+    }
+
+    /// Starts the node, unless another fault still keeps it down.
+    synchronized void bringUp() throws IOException {
+        downs--;
+        start();
+    }
+
+    synchronized void kill() {
+        process.ifPresent(child -> child.control().kill());
+        process = Optional.empty();
     }
 
     /// Stops the node with SIGTERM; returns whether it stopped in time.
-    boolean stop() throws InterruptedException {
-        boolean stopped = process.isEmpty() || process.get().stop(TIMEOUT);
+    synchronized boolean stop() throws InterruptedException {
+        boolean stopped = process.isEmpty() || process.get().control().stop(TIMEOUT);
         process = Optional.empty();
         return stopped;
     }
 
-    void pause() throws IOException {
-        process.orElseThrow().signal("STOP");
-    }
-
-    void resume() throws IOException {
-        process.orElseThrow().signal("CONT");
-    }
-
-    void dumpThreads() throws IOException {
-        if (process.isPresent()) {
-            process.get().signal("QUIT");
+    /// Sends the signal `name`, such as `STOP`, if the node is running.
+    synchronized void signal(String name) throws IOException {
+        try {
+            if (isRunning()) {
+                process.orElseThrow().control().signal(name);
+            }
+        } catch (IOException failure) {
+            if (isRunning()) {
+                throw failure;
+            }
         }
+    }
+
+    @Override
+    public String toString() {
+        return name();
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// @param machine processors and operating system
 /// @param leftOut faults that are not possible on this machine, with the reason
 /// @param faults results by kind of fault
-/// @param operations number of operations by outcome
+/// @param operations number of operations by outcome, and other figures
 /// @param records number of acknowledged records
 /// @param terms number of terms in which appends were acknowledged
 /// @param longestGapMillis longest period without an acknowledged append
@@ -71,9 +71,10 @@ record TortureReport(
             TortureSettings settings,
             Capabilities capabilities,
             Instant began,
-            History history,
+            ClientContext context,
             List<FinishedFault> done,
             List<Violation> violations) {
+        History history = context.history();
         Unavailability gaps = Unavailability.of(history.appends());
         return new TortureReport(
                 violations.isEmpty() ? "passed" : "FAILED",
@@ -85,7 +86,7 @@ record TortureReport(
                 describeMachine(),
                 capabilities.lacks(),
                 byKind(done, gaps),
-                operations(history),
+                operations(context),
                 records(history.appends()),
                 terms(history.appends()),
                 gaps.longest().toMillis(),
@@ -115,12 +116,15 @@ record TortureReport(
         return kinds;
     }
 
-    private static Map<String, Long> operations(History history) {
+    private static Map<String, Long> operations(ClientContext context) {
+        History history = context.history();
         Map<String, Long> counts = new TreeMap<>(count(history.appends(), TortureReport::outcome));
         counts.putAll(count(history.reads(), TortureReport::answer));
         counts.put(
                 "attempts to append",
                 history.appends().stream().mapToLong(Operation.Append::attempts).sum());
+        counts.put("records that readers got and compared", context.observed().compared());
+        counts.putAll(context.figures().all());
         return counts;
     }
 

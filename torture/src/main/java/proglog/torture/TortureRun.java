@@ -1,25 +1,24 @@
 package proglog.torture;
 
+import io.grpc.ChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import proglog.grpc.StatusLine;
+import proglog.loadbalance.Proglog;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
-/// A complete run: starts a cluster and clients, injects one fault after the other, and checks the
-/// final logs. For one thread only.
+/// A complete run: starts a cluster and clients, runs one episode of faults after the other, and
+/// checks the final logs. For one thread only.
 final class TortureRun {
 
     private static final Duration BETWEEN = Duration.ofSeconds(5);
     static final Duration START =
             Duration.ofSeconds(60); // for all processes to start, on a busy machine
-    private static final int LAST_WRITER = 999; // odd, so it has a producer id
 
     private final TortureSettings settings;
     private final FaultSchedule schedule;
@@ -41,8 +40,8 @@ final class TortureRun {
         this.cluster = cluster;
         this.context = context;
         this.progress = progress;
-        this.observer = new ClusterObserver(cluster, context);
         this.violations = new ViolationLog(cluster, context.history());
+        this.observer = new ClusterObserver(cluster, context, violations);
     }
 
     /// Executes the run; its files are in `directory`.
@@ -52,50 +51,68 @@ final class TortureRun {
             Capabilities capabilities,
             StatusLine progress)
             throws IOException, InterruptedException {
-        List<FaultKind> kinds =
-                FaultKind.possibleWith(capabilities.can()).stream()
-                        .filter(settings.kinds()::contains)
-                        .toList();
-        FaultSchedule schedule = FaultSchedule.of(settings.seed(), kinds, settings.timing());
+        FaultSchedule schedule = settings.schedule(capabilities);
         Instant began = Instant.now();
         try (TortureCluster cluster = TortureCluster.prepare(settings, directory, capabilities);
                 MutualTls tls = MutualTls.open(TlsFiles.in(cluster.certificates(), "root"));
                 NodeConnections connections = NodeConnections.open(cluster.all(), tls.client());
                 History history = History.open(directory.resolve("history.log"))) {
-            ClientContext context = new ClientContext(connections, history);
+            Sickness sickness = new Sickness(settings.nodes(), history::now);
+            ClientContext context = new ClientContext(connections, history, sickness);
             TortureRun run = new TortureRun(settings, schedule, cluster, context, progress);
-            run.perform();
+            run.perform(tls.client());
             return TortureReport.of(
                     settings,
                     capabilities,
                     began,
-                    history,
+                    context,
                     run.finishedFaults,
                     run.violations.all());
         }
     }
 
-    private void perform() throws IOException, InterruptedException {
+    private void perform(ChannelCredentials credentials) throws IOException, InterruptedException {
         progress.show("starting %s nodes".formatted(settings.nodes()));
         for (TortureNode node : cluster.voters()) {
+            context.sickness().begins(node.name());
             node.start();
         }
-        try (ClientThreads clients =
-                ClientThreads.start(context, settings.seed(), settings.timing())) {
+        try (Proglog library = Proglog.connect(cluster.target(), credentials);
+                ClientThreads clients =
+                        ClientThreads.start(context, library, settings.seed(), settings.timing())) {
             observer.awaitAllCaughtUp(START);
-            boolean goesOn = hasRecovered("the start");
-            while (goesOn && !isOver()) {
-                goesOn = next(schedule.next());
+            if (hasRecovered("the start")) {
+                torture(clients, credentials);
             }
+            checkAdvances();
             progress.show("reading every log");
             clients.finish();
-            clients.failures()
-                    .forEach(failure ->
-                            violations.add(
-                                    "clients get only documented errors", String.valueOf(failure)));
+            for (Throwable failure : clients.failures()) {
+                violations.add("clients get only documented errors", String.valueOf(failure));
+            }
         }
         if (context.acknowledged() > 0) {
-            check();
+            new FinalCheck(settings, cluster, observer, context, violations).run();
+        }
+    }
+
+    private void torture(ClientThreads clients, ChannelCredentials credentials)
+            throws IOException, InterruptedException {
+        var disks = new DiskWatch(cluster.voters(), settings.budget(), context, violations);
+        var backups = new BackupClient(cluster, credentials, settings, context, violations);
+        clients.add("disks", disks::run);
+        if (settings.isJRaft()) {
+            clients.add("backups", backups::run);
+        }
+        boolean goesOn =
+                settings.former().isEmpty()
+                        || run(schedule.next(EpisodePlan.upgrade(settings.timing().longest())));
+        while (goesOn && !isOver()) {
+            int left = settings.faults().orElse(Integer.MAX_VALUE) - finishedFaults.size();
+            goesOn = run(schedule.next().limit(left));
+        }
+        if (goesOn && settings.isJRaft() && !ClusterObserver.await(START, backups::hasRestored)) {
+            violations.add("a healthy cluster can be backed up", "no backup in the whole run");
         }
     }
 
@@ -105,20 +122,20 @@ final class TortureRun {
                 .orElse(context.history().now() >= settings.time().toNanos());
     }
 
-    private boolean next(Fault fault) throws IOException, InterruptedException {
-        observer.awaitAppends(fault.before(), BETWEEN);
-        progress.show("fault " + fault);
-        context.history().note("fault " + fault);
+    private boolean run(Episode episode) throws IOException, InterruptedException {
+        observer.awaitAppends(episode.before(), BETWEEN);
+        progress.show("fault " + episode);
         long start = context.history().now();
-        new FaultInjector(cluster, observer, context, violations).inject(fault);
+        new EpisodeRunner(cluster, observer, context, violations).run(episode);
         long reverted = context.history().now();
-        context.history().note("healed " + fault.number());
-        boolean goesOn = hasRecovered("fault " + fault);
-        finishedFaults.add(new FinishedFault(fault, start, reverted, context.history().now()));
+        boolean goesOn = hasRecovered("fault " + episode);
+        for (Fault fault : episode.faults()) {
+            finishedFaults.add(new FinishedFault(fault, start, reverted, context.history().now()));
+        }
         return goesOn;
     }
 
-    /// Whether all nodes run, appends are acknowledged, and every node has all records.
+    /// Whether appends are acknowledged, and every node runs, has all records, and votes.
     private boolean hasRecovered(String after) throws IOException, InterruptedException {
         if (!observer.awaitAppends(2, settings.recoveryTimeout())) {
             violations.add("appends continue after recovery", "not after " + after);
@@ -126,42 +143,29 @@ final class TortureRun {
             return false;
         }
         for (TortureNode node : cluster.voters()) {
-            if (!observer.awaitCaughtUp(node, observer.withCopying(settings.recoveryTimeout()))) {
-                String state = node.isRunning() ? "is behind" : "has ended";
+            if (!observer.awaitCaughtUp(node, observer.withCopying(settings.recoveryTimeout()))
+                    || !observer.awaitVoter(node, true, settings.recoveryTimeout())) {
+                String state = node.isRunning() ? "is behind or has no vote" : "has ended";
                 violations.add(
-                        "every node catches up",
-                        "%s %s after %s".formatted(node.name(), state, after));
+                        "every node catches up", "%s %s after %s".formatted(node, state, after));
                 violations.dumpThreads();
                 return false;
             }
         }
+        cluster.voters().forEach(node -> context.sickness().ends(node.name()));
+        context.history().note("all is well");
         return true;
     }
 
-    private void check() throws IOException, InterruptedException {
-        cluster.spare().kill();
-        Operation.Append last = Writer.of(LAST_WRITER, settings.seed(), context).append(0, 1);
-        if (!(last.outcome() instanceof Operation.Outcome.Acknowledged(long offset, var _))) {
-            violations.add("appends continue after recovery", "not at the end: " + last);
-            return;
+    private void checkAdvances() {
+        List<Sickness.Period> promised = context.sickness().majorityWell();
+        for (Advances advances : context.advances()) {
+            advances.violations(promised).forEach(violations::add);
+            context.figures()
+                    .raise(
+                            "longest stall of %s while a majority was well, ms"
+                                    .formatted(advances.client()),
+                            advances.longestStall(promised).toMillis());
         }
-        observer.awaitAllCaughtUp(settings.recoveryTimeout());
-        Map<String, Long> lengths = observer.lengths();
-        Optional<FinalLog> log = Optional.empty();
-        for (TortureNode node : cluster.voters()) {
-            long length = lengths.getOrDefault(node.name(), offset + 1);
-            FinalLog read = FinalLogReader.of(node, length, context, violations);
-            log = Optional.of(log.orElse(read));
-        }
-        History history = context.history();
-        Checker.check(
-                        new Evidence(
-                                history.appends(),
-                                history.reads(),
-                                log.orElseThrow(),
-                                lengths,
-                                context.observed().differences(),
-                                context.observed().next()))
-                .forEach(broken -> violations.add(broken.promise(), broken.evidence()));
     }
 }

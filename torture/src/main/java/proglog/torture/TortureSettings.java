@@ -16,6 +16,8 @@ import java.util.Set;
 /// @param timing duration of faults and load between them
 /// @param recoveryTimeout time for the cluster to recover from a fault
 /// @param program the nodes' program
+/// @param former the program that they run until a rolling upgrade, if there is one
+/// @param budget their retention
 /// @param engine the consensus engine
 /// @param accessList directory of model.conf and policy.csv
 record TortureSettings(
@@ -27,6 +29,8 @@ record TortureSettings(
         Timing timing,
         Duration recoveryTimeout,
         NodeProgram program,
+        Optional<NodeProgram> former,
+        DiskBudget budget,
         String engine,
         Path accessList) {
 
@@ -50,6 +54,22 @@ record TortureSettings(
         }
     }
 
+    /// Whether the engine is the one that has backups, and copes with all kinds of faults.
+    boolean isJRaft() {
+        return engine.equals("jraft");
+    }
+
+    /// The faults on a machine with `capabilities`. A run of a given number of faults has short
+    /// ones, and therefore none of the hard episodes, which take their time.
+    FaultSchedule schedule(Capabilities capabilities) {
+        List<FaultKind> possible =
+                FaultKind.possibleWith(capabilities.can()).stream()
+                        .filter(kind -> kinds.contains(kind) && (isJRaft() || !kind.needsJRaft()))
+                        .toList();
+        List<EpisodePlan> hard = faults.isEmpty() && isJRaft() ? EpisodePlan.HARD : List.of();
+        return FaultSchedule.of(seed, possible, hard, timing);
+    }
+
     /// Changes the kinds of faults, their timing and the nodes' program.
     TortureSettings with(Set<FaultKind> kinds, Timing timing, NodeProgram program) {
         return new TortureSettings(
@@ -61,6 +81,8 @@ record TortureSettings(
                 timing,
                 recoveryTimeout,
                 program,
+                former,
+                budget,
                 engine,
                 accessList);
     }

@@ -13,13 +13,16 @@ import proglog.Bytes;
 /// @param index position in the batch
 record ValueId(int writer, int operation, int index) {
 
+    /// The writer whose values have some KiB, so that segments fill and retention has work.
+    static final int LARGE = 5;
+
     private static final Pattern TEXT =
             Pattern.compile("w(\\d{1,4})-(\\d{1,9})-(\\d{1,4})(?::(.*))?");
     private static final int PADDINGS = 211;
 
     /// The value: its id, and padding of varying length.
     Bytes value() {
-        int padding = (operation * 31 + index * 7 + writer) % PADDINGS;
+        int padding = (operation * 31 + index * 7 + writer) % PADDINGS * (writer == LARGE ? 16 : 1);
         String letter = String.valueOf((char) ('a' + (operation + index) % 26));
         String text = padding == 0 ? toString() : this + ":" + letter.repeat(padding);
         return Bytes.wrap(text.getBytes(StandardCharsets.US_ASCII));

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects the broken promises during a run. For one thread only.
+/// Collects the broken promises during a run. For many threads.
 final class ViolationLog {
 
     private final TortureCluster cluster;
     private final History history;
-    private final List<Violation> found = new ArrayList<>();
+    private final List<Violation> found = new ArrayList<>(); // guarded by this
 
     ViolationLog(TortureCluster cluster, History history) {
         this.cluster = cluster;
@@ -17,9 +17,14 @@ final class ViolationLog {
     }
 
     /// Adds a broken promise.
-    void add(String promise, String evidence) {
+    synchronized void add(String promise, String evidence) {
         found.add(new Violation(promise, evidence));
         history.note("BROKEN: %s: %s".formatted(promise, evidence));
+    }
+
+    /// Adds a broken promise.
+    void add(Violation violation) {
+        add(violation.promise(), violation.evidence());
     }
 
     /// Adds that `node` did not do something in time, and makes all nodes print their threads.
@@ -31,13 +36,11 @@ final class ViolationLog {
     /// Makes all nodes print their threads to their logs.
     void dumpThreads() throws IOException {
         for (TortureNode node : cluster.all()) {
-            if (node.isRunning()) {
-                node.dumpThreads();
-            }
+            node.signal("QUIT");
         }
     }
 
-    List<Violation> all() {
+    synchronized List<Violation> all() {
         return List.copyOf(found);
     }
 }

@@ -2,12 +2,10 @@ package proglog.torture;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /// A virtual network: one network namespace for each node, connected by a bridge to which this
-/// process has access, too. For one thread only.
+/// process has access, too. For many threads.
 ///
 /// There is no packet filter. A node that must not reach another gets a wrong hardware address for
 /// it, so packets are lost as with a cut cable.
@@ -19,7 +17,7 @@ final class VirtualNetwork implements AutoCloseable {
     private final String prefix;
     private final String subnet;
     private final List<String> namespaces = new ArrayList<>();
-    private final Set<Cut> cuts = new HashSet<>();
+    private final List<Cut> cuts = new ArrayList<>(); // guarded by this; once for each fault
     private final Thread exitHook = new Thread(this::tearDown);
     private boolean isJoined; // this process is connected
 
@@ -93,17 +91,19 @@ final class VirtualNetwork implements AutoCloseable {
     }
 
     /// Drops packets from `from` to `to`.
-    void cut(int from, int to) throws IOException {
-        if (cuts.add(new Cut(from, to))) {
+    synchronized void cut(int from, int to) throws IOException {
+        Cut cut = new Cut(from, to);
+        if (!cuts.contains(cut)) {
             neighbour(from, "replace", address(to), "lladdr", WRONG_ADDRESS, "nud", "permanent");
         }
+        cuts.add(cut);
     }
 
-    /// Restores all connections.
-    void heal() throws IOException {
-        for (Cut cut : Set.copyOf(cuts)) {
-            neighbour(cut.from(), "del", address(cut.to()));
-            cuts.remove(cut);
+    /// Takes back one [#cut]. Packets arrive again when all cuts of that direction are taken back.
+    synchronized void mend(int from, int to) throws IOException {
+        Cut cut = new Cut(from, to);
+        if (cuts.remove(cut) && !cuts.contains(cut)) {
+            neighbour(from, "del", address(to));
         }
     }
 

@@ -51,9 +51,12 @@ final class Writer {
     }
 
     /// Appends until the run is over, with a pause after each batch.
-    void run(long pauseMillis) throws InterruptedException {
+    void run(long pauseMillis, Advances advances) throws InterruptedException {
         for (int operation = 0; context.pause(pauseMillis); operation++) {
-            append(operation, 1 + random.nextInt(MAX_VALUES));
+            Operation.Append append = append(operation, 1 + random.nextInt(MAX_VALUES));
+            if (append.outcome() instanceof Operation.Outcome.Acknowledged) {
+                advances.add(append.end());
+            }
         }
     }
 

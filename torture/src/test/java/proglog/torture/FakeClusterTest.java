@@ -28,7 +28,9 @@ final class FakeClusterTest {
                         Timing.quick(),
                         Duration.ofSeconds(2), // they never will be alike
                         NodeProgram.of(FakeNode.class.getName()),
-                        "jraft",
+                        Optional.empty(),
+                        DiskBudget.UNLIMITED,
+                        "course", // which has no backups, either
                         Path.of("acl"));
         StatusLine silent = new StatusLine(new PrintWriter(new StringWriter()), false);
         Capabilities bare =

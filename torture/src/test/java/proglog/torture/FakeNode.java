@@ -29,18 +29,17 @@ final class FakeNode {
                         .filter(i -> words.get(i).startsWith("--"))
                         .boxed()
                         .collect(Collectors.toMap(words::get, i -> words.get(i + 1)));
-        MutualTls tls =
-                MutualTls.open(TlsFiles.in(Path.of(options.getOrDefault("--certs", "")), "server"));
-        String host = options.getOrDefault("--bind", "");
-        int port = Integer.parseInt(options.getOrDefault("--port", ""));
+        MutualTls tls = MutualTls.open(TlsFiles.in(Path.of("certs"), "server"));
+        String host = options.getOrDefault("--bind-addr", "");
+        int port = Integer.parseInt(options.getOrDefault("--rpc-port", ""));
         LogServer.builder()
                 .credentials(tls.server())
                 .serve(
                         new LogService(
                                 SegmentedLog.open(
-                                        Path.of(options.getOrDefault("--data", "")),
+                                        Path.of(options.getOrDefault("--data-dir", "")),
                                         SegmentedLogConfig.defaults()),
-                                () -> List.of(new ServerInfo("n1", host, true))))
+                                () -> List.of(new ServerInfo("n1", host + ":" + port, true))))
                 .start(new InetSocketAddress(InetAddress.ofLiteral(host), port));
     }
 }

@@ -39,8 +39,9 @@ final class FaultScheduleTest {
                 .allSatisfy(fault -> {
                     assertThat(fault.hold())
                             .isBetween(Timing.quick().shortest(), Timing.quick().longest());
-                    assertThat(fault.before()).isBetween(0, Timing.quick().before());
                 });
+        assertThat(episodes(3, List.of()))
+                .allMatch(episode -> episode.before() < Timing.quick().before());
     }
 
     @Test
@@ -49,12 +50,57 @@ final class FaultScheduleTest {
                 .contains(FaultKind.KILL_ALL, FaultKind.PAUSE_LEADER)
                 .doesNotContain(FaultKind.BRIDGE, FaultKind.POWER_CUT, FaultKind.CLOCK_JUMP);
         assertThat(FaultKind.possibleWith(EnumSet.allOf(FaultKind.Need.class))).isEqualTo(ALL);
-        assertThatThrownBy(() -> FaultSchedule.of(1, List.of(), Timing.quick()))
+        assertThatThrownBy(() -> FaultSchedule.of(1, List.of(), List.of(), Timing.quick()))
                 .hasMessage("a schedule needs kinds of faults, there are none");
     }
 
+    @Test
+    void overlapsFaultsOnTheSameNodeAndOnOthers() {
+        List<List<Fault>> pairs =
+                episodes(5, List.of()).stream()
+                        .map(Episode::faults)
+                        .filter(faults -> faults.size() > 1)
+                        .toList();
+
+        assertThat(pairs)
+                .allMatch(pair -> pair.size() == 2)
+                .allMatch(pair -> pair.getLast().delay().compareTo(pair.getFirst().hold()) < 0)
+                .extracting(pair -> pair.getLast().aim())
+                .contains(Fault.Aim.values());
+    }
+
+    @Test
+    void neverDamagesTwoNodesAtOnce() {
+        Set<FaultKind> losses =
+                Set.of(FaultKind.DAMAGED_ENTRY, FaultKind.FLIPPED_BIT, FaultKind.REPLACE_DISK);
+
+        assertThat(episodes(5, EpisodePlan.HARD))
+                .extracting(episode ->
+                        episode.faults().stream().map(Fault::kind).filter(losses::contains).count())
+                .containsOnly(0L, 1L);
+    }
+
+    @Test
+    void hasTheHardEpisodesUnlessAKindOfThemIsLeftOut() {
+        FaultSchedule schedule =
+                FaultSchedule.of(
+                        1, List.of(FaultKind.HANGING_DISK), EpisodePlan.HARD, Timing.quick());
+
+        assertThat(Stream.generate(schedule::next).limit(4).flatMap(one -> one.faults().stream()))
+                .allMatch(fault -> fault.kind() == FaultKind.HANGING_DISK)
+                .filteredOn(fault -> fault.hold().toSeconds() == 30)
+                .hasSize(2);
+    }
+
     private static List<Fault> faults(long seed, int count) {
-        FaultSchedule schedule = FaultSchedule.of(seed, ALL, Timing.quick());
-        return Stream.generate(schedule::next).limit(count).toList();
+        return episodes(seed, List.of()).stream()
+                .flatMap(episode -> episode.faults().stream())
+                .limit(count)
+                .toList();
+    }
+
+    private static List<Episode> episodes(long seed, List<EpisodePlan> added) {
+        FaultSchedule schedule = FaultSchedule.of(seed, ALL, added, Timing.quick());
+        return Stream.generate(schedule::next).limit(2_000).toList();
     }
 }

@@ -21,6 +21,9 @@ final class MainTest {
                     --minutes 0       | --minutes is 0, must be 1 or more
                     --pause -1        | the pause is -1 ms, must be 0 or more
                     --engine paxos    | --engine is paxos, must be jraft, atomix or course
+                    --retain -1       | --retain is -1, must be 0 or more
+                    --kinds flood     | --kinds has flood, must be some of kill-leader, kill-follower
+                    --checkout none   | none is no checkout that is built
                     --fautls 3        | Unknown options: '--fautls', '3'
                     """)
     void rejectsInvalidOptions(String options, String reason) {

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A JVM believes what the shim tells it; one serves all tests.
 @TestInstance(Lifecycle.PER_CLASS)
@@ -38,7 +41,7 @@ final class ShimTest {
                         System.getProperty("java.class.path"),
                         ShimmedProcess.class.getName(),
                         directory.resolve("file").toString());
-        builder.environment().putAll(shim.environment());
+        builder.environment().putAll(shim.environment(directory.toRealPath()));
         process = builder.start();
         in = new PrintWriter(process.outputWriter(), true);
         out = process.inputReader();
@@ -46,6 +49,9 @@ final class ShimTest {
 
     @AfterEach
     void leaveAlone() throws IOException {
+        shim.hangWrites(false);
+        shim.failReads(false);
+        shim.refuseDescriptors(false);
         shim.failSyncs(false);
         shim.slowSyncs(Duration.ZERO);
         shim.setClockAhead(Duration.ZERO);
@@ -61,7 +67,15 @@ final class ShimTest {
     private record Said(long second, String outcome, long millis) {}
 
     private Said ask() throws IOException {
-        in.println();
+        return ask("sync");
+    }
+
+    private Said ask(String call) throws IOException {
+        in.println(call);
+        return answer();
+    }
+
+    private Said answer() throws IOException {
         String[] words = out.readLine().split(" ");
         return new Said(Long.parseLong(words[0]), words[1], Long.parseLong(words[2]));
     }
@@ -70,7 +84,7 @@ final class ShimTest {
     void doesNothingByDefault() throws IOException {
         Said logFile = ask();
 
-        assertThat(logFile.outcome()).isEqualTo("synced");
+        assertThat(logFile.outcome()).isEqualTo("done");
         assertThat(logFile.second()).isCloseTo(Instant.now().getEpochSecond(), within());
     }
 
@@ -92,7 +106,7 @@ final class ShimTest {
         assertThat(ask().outcome()).isEqualTo("failed");
 
         shim.failSyncs(false);
-        assertThat(ask().outcome()).isEqualTo("synced");
+        assertThat(ask().outcome()).isEqualTo("done");
     }
 
     @Test
@@ -100,6 +114,42 @@ final class ShimTest {
         shim.slowSyncs(Duration.ofMillis(200));
 
         assertThat(ask().millis()).isGreaterThanOrEqualTo(200);
+    }
+
+    @Test
+    void letsReadsOfTheDataFail() throws IOException {
+        assertThat(ask("read").outcome()).isEqualTo("done");
+
+        shim.failReads(true);
+
+        assertThat(ask("read").outcome()).isEqualTo("failed");
+        assertThat(ask("write").outcome()).isEqualTo("done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"open", "connect"})
+    void refusesNewDescriptors(String call) throws IOException {
+        assertThat(ask(call).outcome()).isEqualTo("done");
+
+        shim.refuseDescriptors(true);
+
+        assertThat(ask(call).outcome()).isEqualTo("failed");
+        assertThat(ask("write").outcome()).isEqualTo("done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"write", "sync"})
+    void letsWritesHangUntilTheFaultEnds(String call) throws Exception {
+        shim.hangWrites(true);
+        assertThat(ask("read").outcome()).isEqualTo("done");
+
+        in.println(call);
+        FutureTask<Said> answer = new FutureTask<>(this::answer);
+        boolean hasAnswered = Thread.ofVirtual().start(answer).join(Duration.ofMillis(300));
+        shim.hangWrites(false);
+
+        assertThat(answer.get().outcome()).isEqualTo("done");
+        assertThat(hasAnswered).isFalse();
     }
 
     private static org.assertj.core.data.Offset<Long> within() {

@@ -2,7 +2,6 @@ package proglog.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,8 +13,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,6 +56,10 @@ final class TortureTest {
                 command.execute(
                         "--faults",
                         String.valueOf(KINDS.size()),
+                        "--seed",
+                        "1",
+                        "--retain",
+                        "1",
                         "--keep",
                         directory.toString(),
                         "--acl",
@@ -86,6 +87,8 @@ final class TortureTest {
                         BRISK,
                         TIMEOUT,
                         nodes(),
+                        Optional.empty(),
+                        DiskBudget.UNLIMITED,
                         "jraft",
                         ACCESS_LIST);
         Capabilities bare = new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of());
@@ -93,7 +96,7 @@ final class TortureTest {
         try (TortureCluster cluster = TortureCluster.prepare(settings, own, bare)) {
             TortureNode node = cluster.voters().getFirst();
             node.start();
-            ClusterObserver.await(TIMEOUT, () -> says(node, "for clients"));
+            ClusterObserver.await(TIMEOUT, () -> says(node, "is up"));
             node.stop();
         }
     }
@@ -108,18 +111,17 @@ final class TortureTest {
 
     // Java makes an archive of jars alone.
     private NodeProgram nodes() {
-        String jars =
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .filter(place -> place.endsWith(".jar"))
-                        .collect(Collectors.joining(File.pathSeparator));
+        List<Path> jars =
+                NodeProgram.of(NodeProgram.MAIN).classPath().stream()
+                        .filter(place -> place.toString().endsWith(".jar"))
+                        .toList();
         return new NodeProgram(
+                jars,
                 List.of(
-                        "-cp",
-                        jars,
                         "-XX:+AutoCreateSharedArchive",
                         "-XX:SharedArchiveFile=" + directory.resolve("nodes.jsa"),
                         "-Xlog:cds=off",
-                        Main.NODE),
+                        NodeProgram.MAIN),
                 OPTIONS);
     }
 

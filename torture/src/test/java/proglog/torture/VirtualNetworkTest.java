@@ -48,7 +48,7 @@ final class VirtualNetworkTest {
         assertThat(reaches(3, 2)).isTrue();
         assertThat(reaches(0, 1)).as("clients reach it").isTrue();
 
-        network.heal();
+        network.mend(1, 2);
         assertThat(reaches(1, 2)).isTrue();
         assertThat(reaches(2, 1)).isTrue();
     }
@@ -59,8 +59,11 @@ final class VirtualNetworkTest {
         network.cut(1, 2);
         network.cut(2, 1);
 
-        network.heal();
-        network.heal();
+        network.mend(2, 1);
+        network.mend(1, 2);
+        assertThat(isCutOff(1, 2)).as("the other fault lasts").isTrue();
+        network.mend(1, 2);
+        network.mend(1, 2);
 
         assertThat(reaches(1, 2)).isTrue();
     }

@@ -1,0 +1,79 @@
+package proglog.torture;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Records when one client advanced, and finds the times in which it stood still. For many threads.
+/// Times are nanoseconds since the start of the run.
+final class Advances {
+
+    /// The longest time without an acknowledged append, while a majority is well.
+    static final Duration APPEND_LIMIT = Duration.ofSeconds(15);
+
+    /// The same without a record for a consumer, who may first have to notice that its node is
+    /// sick.
+    static final Duration CONSUME_LIMIT = Duration.ofSeconds(25);
+
+    private static final long PRECISION_NANOS = 20_000_000;
+
+    private final String client;
+    private final Duration limit;
+    private final NavigableSet<Long> times = new TreeSet<>(); // guarded by this
+
+    Advances(String client, Duration limit) {
+        this.client = client;
+        this.limit = limit;
+    }
+
+    String client() {
+        return client;
+    }
+
+    synchronized void add(long time) {
+        if (times.isEmpty() || time - times.last() >= PRECISION_NANOS) {
+            times.add(time);
+        }
+    }
+
+    /// The longest time without an advance within one of `periods`.
+    Duration longestStall(List<Sickness.Period> periods) {
+        return stalls(periods).map(Advances::length).max(Duration::compareTo).orElse(Duration.ZERO);
+    }
+
+    /// The stalls within `periods` that were longer than the limit.
+    List<Violation> violations(List<Sickness.Period> periods) {
+        return stalls(periods)
+                .filter(stall -> length(stall).compareTo(limit) > 0)
+                .map(stall ->
+                        new Violation(
+                                "clients advance while a majority is well",
+                                "%s stood still from %s s to %s s, at most %s s are allowed"
+                                        .formatted(
+                                                client,
+                                                Duration.ofNanos(stall.start()).toSeconds(),
+                                                Duration.ofNanos(stall.end()).toSeconds(),
+                                                limit.toSeconds())))
+                .toList();
+    }
+
+    private synchronized Stream<Sickness.Period> stalls(List<Sickness.Period> periods) {
+        List<Sickness.Period> stalls = new ArrayList<>();
+        for (Sickness.Period period : periods) {
+            long last = period.start();
+            for (long time : times.subSet(period.start(), period.end())) {
+                stalls.add(new Sickness.Period(last, time));
+                last = time;
+            }
+            stalls.add(new Sickness.Period(last, period.end()));
+        }
+        return stalls.stream();
+    }
+
+    private static Duration length(Sickness.Period period) {
+        return Duration.ofNanos(period.end() - period.start());
+    }
+}

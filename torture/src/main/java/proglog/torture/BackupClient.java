@@ -1,0 +1,153 @@
+package proglog.torture;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import proglog.OffsetRange;
+import proglog.agent.Backup;
+import proglog.cli.ProcessControl;
+
+/// A client that takes backups of any node over a slow link, restores each into a node of its own,
+/// and compares that node's records with what readers got. For one thread only, but for
+/// [#hasRestored].
+final class BackupClient {
+
+    private static final String PROMISE = "a backup that was written can be restored";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int PAUSE_MILLIS = 30_000;
+    private static final int RETRY_MILLIS = 2_000;
+
+    private final TortureCluster cluster;
+    private final ChannelCredentials credentials;
+    private final SlowLink link;
+    private final DiskBudget budget;
+    private final Random random;
+    private final ClientContext context;
+    private final ViolationLog violations;
+    private volatile boolean hasRestored; // written by the thread in run
+
+    BackupClient(
+            TortureCluster cluster,
+            ChannelCredentials credentials,
+            TortureSettings settings,
+            ClientContext context,
+            ViolationLog violations) {
+        this.cluster = cluster;
+        this.credentials = credentials;
+        this.budget = settings.budget();
+        this.random = new Random(settings.seed());
+        // A piece of a backup waits about as long as the writers take to fill one.
+        this.link =
+                new SlowLink(random, (int) settings.timing().longest().toMillis() / 50, TIMEOUT);
+        this.context = context;
+        this.violations = violations;
+    }
+
+    /// Takes backups until the run is over. Keeps those that broke a promise.
+    void run() throws IOException, InterruptedException {
+        int pause = RETRY_MILLIS;
+        for (int number = 1; context.pause(pause); number++) {
+            TortureNode node = cluster.voters().get(random.nextInt(cluster.voters().size()));
+            Path file = cluster.restored().logFile().resolveSibling(number + ".backup");
+            long acknowledged = context.next();
+            pause = RETRY_MILLIS;
+            if (acknowledged > 0 && write(node, file)) {
+                check(file, "backup %s of %s".formatted(number, node), acknowledged);
+                pause = PAUSE_MILLIS;
+            }
+        }
+    }
+
+    /// Whether it has tried to restore a backup.
+    boolean hasRestored() {
+        return hasRestored;
+    }
+
+    // A new connection has a small window, and does not take the whole backup at once.
+    private boolean write(TortureNode node, Path file) {
+        long start = context.history().now();
+        try (NodeConnections own = NodeConnections.open(List.of(node), credentials)) {
+            String summary = Backup.write(ClientInterceptors.intercept(own.channel(1), link), file);
+            context.history().note("backup of %s: %s".formatted(node, summary));
+            return true;
+        } catch (IOException failure) {
+            String why = "backup of %s: %s".formatted(node, failure.getMessage());
+            context.history().note(why);
+            context.figures().count("backups that failed");
+            Duration taken = Duration.ofNanos(context.history().now() - start);
+            if (context.sickness().haveAllBeenWell(taken.plusSeconds(5))) {
+                violations.add("a healthy cluster can be backed up", why);
+            }
+            return false;
+        }
+    }
+
+    private void check(Path file, String name, long acknowledged)
+            throws IOException, InterruptedException {
+        TortureNode node = cluster.restored();
+        try {
+            node.disk().wipe();
+            Optional<String> failure = restore(node, file);
+            if (failure.isEmpty()) {
+                failure = read(node, name, acknowledged);
+            }
+            if (failure.isPresent()) {
+                violations.add(PROMISE, "%s: %s".formatted(name, failure.get()));
+            } else {
+                context.figures().count("backups restored and compared");
+                Files.delete(file);
+            }
+            hasRestored = true;
+        } finally {
+            node.kill();
+        }
+    }
+
+    private static Optional<String> restore(TortureNode node, Path file)
+            throws IOException, InterruptedException {
+        Process process = node.restore(file);
+        try (ProcessControl _ = ProcessControl.ofChild(process)) {
+            if (!process.waitFor(TIMEOUT)) {
+                return Optional.of("restore does not end");
+            }
+        }
+        return process.exitValue() == 0
+                ? Optional.empty()
+                : Optional.of(Files.readAllLines(node.logFile()).getLast());
+    }
+
+    private Optional<String> read(TortureNode node, String name, long acknowledged)
+            throws IOException, InterruptedException {
+        node.start(NodeStarter.Mode.RESTORED);
+        try (NodeConnections own = NodeConnections.open(List.of(node), credentials)) {
+            if (!ClusterObserver.await(TIMEOUT, () -> own.next(1).isPresent())) {
+                return Optional.of("the restored node does not come up");
+            }
+            ClusterObserver.await(TIMEOUT, () -> own.next(1).orElse(0L) >= acknowledged);
+            OffsetRange all = new OffsetRange(0, own.next(1).orElse(0L));
+            return shortfall(
+                    RangeReading.of(name, own.log(1)::stream, all, context.observed()),
+                    acknowledged,
+                    budget);
+        }
+    }
+
+    /// What a restored log lacks, if its backup began when `acknowledged` records were.
+    static Optional<String> shortfall(RangeReading restored, long acknowledged, DiskBudget budget) {
+        if (restored.failure().isPresent()) {
+            return restored.failure();
+        }
+        return restored.next() >= acknowledged
+                        && budget.explains(restored.first(), restored.valueBytes())
+                ? Optional.empty()
+                : Optional.of(
+                        "it has only the records [%s, %s), and %s were acknowledged before"
+                                .formatted(restored.first(), restored.next(), acknowledged));
+    }
+}

@@ -1,0 +1,43 @@
+package proglog.torture;
+
+/// The retention of a run, and the sizes that follow from it. Immutable.
+///
+/// @param retainBytes the setting `retain-bytes`; 0 keeps all records
+record DiskBudget(long retainBytes) {
+
+    static final long MEBIBYTE = 1024 * 1024;
+
+    /// Keeps all records.
+    static final DiskBudget UNLIMITED = new DiskBudget(0);
+
+    DiskBudget {
+        if (retainBytes < 0) {
+            throw new IllegalArgumentException(
+                    "--retain is %s, must be 0 or more".formatted(retainBytes / MEBIBYTE));
+        }
+    }
+
+    boolean isLimited() {
+        return retainBytes > 0;
+    }
+
+    long segmentBytes() {
+        return isLimited() ? retainBytes / 8 : MEBIBYTE;
+    }
+
+    long snapshotBytes() {
+        return isLimited() ? retainBytes / 4 : MEBIBYTE / 4;
+    }
+
+    /// The most that the files of a healthy node may have: the bound of docs/operating.md under
+    /// load, with one backup or snapshot on its way.
+    long maxBytes() {
+        return isLimited() ? 5 * retainBytes / 2 + 4 * MEBIBYTE : Long.MAX_VALUE;
+    }
+
+    /// Whether retention explains that a log begins at `first`, and has only `valueBytes` left.
+    /// Segments go as a whole, and frames and indexes take room, too.
+    boolean explains(long first, long valueBytes) {
+        return first == 0 || (isLimited() && valueBytes >= retainBytes / 4);
+    }
+}

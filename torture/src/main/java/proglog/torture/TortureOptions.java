@@ -1,0 +1,125 @@
+package proglog.torture;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `proglog torture` that decide what a run does. For one thread only.
+final class TortureOptions {
+
+    private static final Duration RECOVERY = Duration.ofSeconds(60);
+    private static final int RETAIN_MEBIBYTES = 8;
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "<n>",
+            defaultValue = "10",
+            description = "Duration of the run. Default: ${DEFAULT-VALUE}.")
+    private long minutes;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "<n>",
+            description = "Stop after this number of faults, which are shorter then.")
+    private @Nullable Integer faults;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "<n>",
+            description =
+                    "Seed of the fault schedule. Default: a random one, which the report shows.")
+    private @Nullable Long seed;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "<n>",
+            defaultValue = "3",
+            description = "3 or 5. Default: ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "<name>",
+            defaultValue = "jraft",
+            description = "jraft, atomix or course. Default: ${DEFAULT-VALUE}.")
+    private String engine = "jraft";
+
+    @Option(
+            names = "--pause",
+            paramLabel = "<ms>",
+            description =
+                    "Pause of each writer after an append. Raise it if the clients leave no"
+                            + " processor time to nodes that start. Default: 5, with --faults 2.")
+    private Optional<Long> pauseMillis = Optional.empty();
+
+    @Option(
+            names = "--acl",
+            paramLabel = "<dir>",
+            defaultValue = "${env:PROGLOG_ACL:-ch05-security/acl}",
+            description = "Directory of model.conf and policy.csv. Default: ${DEFAULT-VALUE}.")
+    private Path accessList = Path.of("ch05-security/acl");
+
+    @Option(
+            names = "--kinds",
+            paramLabel = "<kind>",
+            split = ",",
+            description = "Only these faults, such as hanging-disk,kill-leader. Default: all.")
+    private List<String> kinds = new ArrayList<>();
+
+    @Option(
+            names = "--retain",
+            paramLabel = "<MiB>",
+            description =
+                    "The nodes' retain-bytes; 0 keeps all records. Default: 8 with the engine"
+                            + " jraft, else 0.")
+    private Optional<Integer> retainMebibytes = Optional.empty();
+
+    @Option(
+            names = "--checkout",
+            paramLabel = "<dir>",
+            description = "Run the nodes of this built checkout. Default: those of this one.")
+    private Optional<Path> checkout = Optional.empty();
+
+    @Option(
+            names = "--upgrade-from",
+            paramLabel = "<dir>",
+            description =
+                    "Begin with the nodes of this built checkout, and replace them one by one"
+                            + " under load before the first fault.")
+    private Optional<Path> former = Optional.empty();
+
+    /// The settings; an invalid option is an `IllegalArgumentException`.
+    TortureSettings settings() throws IOException {
+        Timing timing = faults == null ? Timing.thorough() : Timing.quick();
+        int retain = retainMebibytes.orElse(engine.equals("jraft") ? RETAIN_MEBIBYTES : 0);
+        return new TortureSettings(
+                Optional.ofNullable(seed).orElseGet(() -> new Random().nextLong(1_000_000)),
+                kinds.isEmpty()
+                        ? EnumSet.allOf(FaultKind.class)
+                        : kinds.stream().map(FaultKind::named).collect(Collectors.toSet()),
+                nodes,
+                Optional.ofNullable(faults),
+                Duration.ofMinutes(minutes),
+                pauseMillis.map(Duration::ofMillis).map(timing::withPause).orElse(timing),
+                RECOVERY,
+                program(checkout).orElse(NodeProgram.of(NodeProgram.MAIN)),
+                program(former),
+                new DiskBudget(retain * DiskBudget.MEBIBYTE),
+                engine,
+                accessList);
+    }
+
+    private static Optional<NodeProgram> program(Optional<Path> checkout) throws IOException {
+        return checkout.isPresent()
+                ? Optional.of(NodeProgram.in(checkout.get()))
+                : Optional.empty();
+    }
+}
