@@ -53,7 +53,7 @@ public final class CourseConsensus<R> implements Consensus<R> {
 
             @Override
             public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return new CourseConsensus<>(CourseNode.start(config, network, machine));
+                return new CourseConsensus<>(CourseNode.start(sized(config), network, machine));
             }
 
             @Override
@@ -68,10 +68,17 @@ public final class CourseConsensus<R> implements Consensus<R> {
 
             @Override
             public SegmentedLogConfig copies() {
-                return NodeStorage.files(config)
+                return NodeStorage.files(sized(config))
                         .withRetention(config.retainBytes(), config.retainAge());
             }
         };
+    }
+
+    // Both logs lose whole segments, and Raft's only what a snapshot covers.
+    private static ConsensusConfig sized(ConsensusConfig config) {
+        long part = Math.max(64 * 1024, config.retainBytes() / 8);
+        return config.withFiles(
+                Math.min(config.segmentBytes(), part), Math.min(config.snapshotBytes(), 2 * part));
     }
 
     @Override

@@ -6,60 +6,71 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.CommitLogException;
+import proglog.consensus.ConsensusConfig;
 import proglog.storage.AgeLimit;
+import proglog.storage.SegmentedLogConfig;
 
-/// Deletes records that have become too old, even if none are appended any more. For one thread at
-/// a time: its own.
+/// Keeps the log within its size and its age, even if nothing is appended or the disk is full. For
+/// one thread at a time: its own.
 ///
 /// Retention deletes whole segments, and only what a snapshot covers. Both come with the growth of
 /// the log. Without it, this class brings them about, a step each time it looks:
 ///
 /// ```
 /// leader                            every node
-///                                   begins a new segment: the last one has old records
+///                                   begins a new segment, if the last one has to go
 /// proposes an entry ------------->  has it in the new segment
 ///                                   takes a snapshot
 ///                                   releases the entries before, and deletes the old segment
-/// proposes an entry ------------->  takes a snapshot without links to the old segment
+///                                   deletes the snapshot's links to the old segment
 /// ```
 ///
 /// JRaft's threads do not wait for it, except while a segment begins.
 final class Expiry {
 
     private static final Logger logger = LoggerFactory.getLogger(Expiry.class);
+    private static final Duration PERIOD = Duration.ofMillis(500);
 
     private final RaftLog log;
-    private final NodeFiles files;
+    private final SpareRoom room;
     private final Steps steps;
     private final long patience;
     private long next; // the index of the next entry, when it looked last
     private long quietChecks; // without a new entry
+    private boolean isFailing; // and that was logged
 
-    /// What it asks of Raft. Each method returns at once, and may fail without a word.
+    /// What it asks of Raft. No method waits for another node.
     interface Steps {
 
-        /// Proposes an entry without records, if this node leads.
+        /// Proposes an entry without records, if this node leads. It may fail without a word.
         void proposeEntry();
 
-        /// Takes a snapshot; if there is one of the last entry, releases the entries before it.
-        void takeSnapshot();
+        /// Takes the next step to release the entries below `index`: a snapshot, or the release.
+        void release(long index);
+
+        /// Deletes the links of snapshots to segments that end before the entry at `index`.
+        void unlinkBefore(long index) throws IOException;
     }
 
     /// @param patience after so many checks without a new entry, the leader proposes one. A
     ///   follower that was away may need it
-    Expiry(RaftLog log, NodeFiles files, Steps steps, long patience) {
+    Expiry(RaftLog log, SpareRoom room, Steps steps, long patience) {
         this.log = log;
-        this.files = files;
+        this.room = room;
         this.steps = steps;
         this.patience = patience;
     }
 
-    /// Deletes records older than `age`, on a thread of its own, which the caller closes.
-    static BackgroundThread start(RaftLog log, NodeFiles files, Steps steps, Duration age) {
-        Duration period = AgeLimit.period(age);
-        long patience = Math.max(1, AgeLimit.mostOfOneSegment(age).dividedBy(period));
-        Expiry expiry = new Expiry(log, files, steps, patience);
-        return BackgroundThread.repeat("raft-expiry", period, expiry::check);
+    /// Enforces the retention of `config`, on a thread of its own, which the caller closes.
+    static BackgroundThread start(
+            RaftLog log, SpareRoom room, Steps steps, ConsensusConfig config) {
+        Duration age = config.retainAge();
+        long patience =
+                age.equals(SegmentedLogConfig.FOREVER)
+                        ? Long.MAX_VALUE
+                        : Math.max(2, AgeLimit.mostOfOneSegment(age).dividedBy(PERIOD));
+        Expiry expiry = new Expiry(log, room, steps, patience);
+        return BackgroundThread.repeat("raft-expiry", PERIOD, expiry::check);
     }
 
     /// Does what is next.
@@ -67,15 +78,31 @@ final class Expiry {
         quietChecks = log.nextIndex() == next ? quietChecks + 1 : 0;
         next = log.nextIndex();
         try {
-            boolean isUnfinished = log.expire() || files.snapshotBeginsBefore(log.firstIndex());
-            if (isUnfinished) {
-                steps.takeSnapshot();
-            }
-            if (quietChecks >= (isUnfinished ? 1 : patience)) {
+            long waiting = deleteOld();
+            log.rollIfOverdue(); // last: on a full disk it fails
+            boolean isQuietForLong = quietChecks >= patience && log.nextOffset() > 0;
+            if (isQuietForLong || (quietChecks >= 1 && waiting >= next)) {
                 steps.proposeEntry();
             }
+            isFailing = false;
         } catch (CommitLogException | IOException failure) {
-            logger.warn("old records cannot be deleted, trying again: {}", failure.getMessage());
+            if (!isFailing) {
+                logger.warn(
+                        "old records cannot be deleted, trying again: {}", failure.getMessage());
+            }
+            isFailing = true;
         }
+    }
+
+    /// Returns the index up to which segments were left because Raft needs them, or 0.
+    private long deleteOld() throws IOException {
+        log.expire();
+        room.adjust();
+        long waiting = log.retention().backlog().index();
+        if (waiting != 0) {
+            steps.release(waiting);
+        }
+        steps.unlinkBefore(log.firstIndex());
+        return waiting;
     }
 }

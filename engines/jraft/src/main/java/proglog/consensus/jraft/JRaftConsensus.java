@@ -18,7 +18,6 @@ import proglog.consensus.Leadership;
 import proglog.consensus.Measure;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StateMachine;
-import proglog.storage.SegmentedLogConfig;
 
 /// The default engine: SOFAJRaft over our own log, vote store, snapshots and network. For many
 /// threads.
@@ -84,14 +83,17 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                                 NodeDirectory.isNote(command)
                                         ? Measure.NOTHING
                                         : machine.measure(command));
-        SnapshotScheduler scheduler = new SnapshotScheduler(raft);
+        SpareRoom room = new SpareRoom(config.directory(), raft.log());
+        raft.log().expire();
+        room.adjust();
+        SnapshotScheduler scheduler = new SnapshotScheduler(raft, room);
         StateSnapshots<R> snapshots =
                 new StateSnapshots<>(
                         new SnapshotFiles(raft.log()),
                         machine,
                         raft.nodeDirectory(),
                         snapshotBytes(config),
-                        scheduler::soon);
+                        scheduler);
         raft.start(
                 new JRaftStateMachine<>(
                         raft.self(),
@@ -106,14 +108,19 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                 new ReadIndexRequests(raft),
                 scheduler,
                 new JRaftStats(raft, snapshots),
-                expiry(config, raft, () -> scheduler.soon(snapshots.index())));
+                expiry(config, raft, room, scheduler, snapshots));
     }
 
     private static Optional<BackgroundThread> expiry(
-            ConsensusConfig config, JRaftNode raft, Runnable snapshot) {
-        if (config.retainAge().equals(SegmentedLogConfig.FOREVER)) {
+            ConsensusConfig config,
+            JRaftNode raft,
+            SpareRoom room,
+            SnapshotScheduler scheduler,
+            StateSnapshots<?> snapshots) {
+        if (!config.forgets()) {
             return Optional.empty();
         }
+        ReleasedEntries released = ReleasedEntries.of(raft.node());
         Expiry.Steps steps =
                 new Expiry.Steps() {
                     @Override
@@ -122,20 +129,24 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                     }
 
                     @Override
-                    public void takeSnapshot() {
-                        snapshot.run();
+                    public void release(long index) {
+                        scheduler.release(released, index, snapshots.index());
+                    }
+
+                    @Override
+                    public void unlinkBefore(long index) throws IOException {
+                        raft.snapshotLinks().unlinkBefore(index);
                     }
                 };
-        return Optional.of(
-                Expiry.start(
-                        raft.log(), new NodeFiles(config.directory()), steps, config.retainAge()));
+        return Optional.of(Expiry.start(raft.log(), room, steps, config));
     }
 
-    // Retention keeps all entries after the last snapshot but one, so snapshots must be frequent
-    // enough for it.
+    // A snapshot releases the entries before the one before it. With frequent ones, retention
+    // seldom
+    // has to wait for Raft.
     private static long snapshotBytes(ConsensusConfig config) {
-        return Math.min(
-                config.snapshotBytes(), Math.max(config.segmentBytes(), config.retainBytes() / 4));
+        long segmentBytes = RaftLogSettings.of(config).segmentBytes();
+        return Math.min(config.snapshotBytes(), Math.max(segmentBytes, config.retainBytes() / 4));
     }
 
     @Override

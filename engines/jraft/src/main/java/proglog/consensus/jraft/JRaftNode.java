@@ -39,6 +39,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final VoterConnections connections;
     private final RaftLog log;
     private final StableStore votes;
+    private final SnapshotLinks snapshotLinks;
     private final PeerRpcServer server;
     private final PendingRequests pending = PendingRequests.start();
     private final CommitIndexNotifier commitNotifier =
@@ -61,6 +62,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.connections = new VoterConnections(network, node);
         this.log = log;
         this.votes = votes;
+        this.snapshotLinks = new SnapshotLinks(JRaftOptions.snapshots(config.directory()));
         this.server = PeerRpcServer.create(log);
         this.nodeDirectory = new NodeDirectory(config.founders());
         this.leadership = new LeadershipTracker(nodeDirectory);
@@ -90,9 +92,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             NodeOptions options = JRaftOptions.of(config, network, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
-            options.setServiceFactory(new JRaftStorageFactory(log, votes));
             NodeImpl node = new NodeImpl(network.clusterId(), self);
             JRaftNode opened = new JRaftNode(node, options, network, log, votes, config);
+            options.setServiceFactory(
+                    new JRaftStorageFactory(log, votes, self.getEndpoint(), opened.snapshotLinks));
             network.serve(opened.server);
             return opened;
         } catch (IOException | RuntimeException e) {
@@ -227,6 +230,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     RaftLog log() {
         return log;
+    }
+
+    SnapshotLinks snapshotLinks() {
+        return snapshotLinks;
     }
 
     VoterConnections connections() {

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,12 +30,16 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
 
     private final String temporary;
     private final RaftOptions options;
+    private final Endpoint address;
+    private final SnapshotLinks links;
     private volatile boolean isInPlace; // whether the last written snapshot was renamed
 
-    JRaftSnapshotStorage(Path folder, RaftOptions options) {
+    JRaftSnapshotStorage(Path folder, RaftOptions options, Endpoint address, SnapshotLinks links) {
         super(folder.toString(), null, options);
         this.temporary = folder.resolve("temp").toString(); // JRaft's name for it
         this.options = options;
+        this.address = address;
+        this.links = links;
     }
 
     /// Always returns a writer. If the directory cannot be emptied, the writer has the error.
@@ -68,7 +73,7 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
             LockSupport.parkNanos(PAUSE_NANOS);
             reader = super.open();
         }
-        return reader;
+        return reader == null ? null : new SnapshotSource(this, reader, address, options, links);
     }
 
     private void requireInPlace(long index) throws IOException {
@@ -112,7 +117,7 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
             isClosed = true;
             boolean wasOk = isOk();
             try {
-                super.close(keepsDataOnError);
+                links.close(() -> super.close(keepsDataOnError));
             } catch (RuntimeException failure) { // JRaft would never take a snapshot again
                 logger.debug("{} could not be renamed", temporary, failure);
             }

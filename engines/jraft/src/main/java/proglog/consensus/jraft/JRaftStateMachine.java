@@ -86,6 +86,7 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
                 return;
             }
             bytes += command.length() + ENTRY_BYTES;
+            snapshots.applied(entries);
             entries.next();
         }
         snapshots.grown(bytes);

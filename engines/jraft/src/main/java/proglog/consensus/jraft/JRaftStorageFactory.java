@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
+import com.alipay.sofa.jraft.util.Endpoint;
 import java.nio.file.Path;
 
 /// Gives JRaft our storage for its log, its votes and its snapshots. Immutable.
@@ -13,10 +14,14 @@ final class JRaftStorageFactory extends DefaultJRaftServiceFactory {
 
     private final RaftLog log;
     private final StableStore votes;
+    private final Endpoint address;
+    private final SnapshotLinks links;
 
-    JRaftStorageFactory(RaftLog log, StableStore votes) {
+    JRaftStorageFactory(RaftLog log, StableStore votes, Endpoint address, SnapshotLinks links) {
         this.log = log;
         this.votes = votes;
+        this.address = address;
+        this.links = links;
     }
 
     @Override
@@ -27,7 +32,7 @@ final class JRaftStorageFactory extends DefaultJRaftServiceFactory {
     @Override
     public SnapshotStorage createSnapshotStorage(NodeOptions options) {
         return new JRaftSnapshotStorage(
-                Path.of(options.getSnapshotUri()), options.getRaftOptions());
+                Path.of(options.getSnapshotUri()), options.getRaftOptions(), address, links);
     }
 
     @Override

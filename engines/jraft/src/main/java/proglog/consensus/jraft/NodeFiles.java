@@ -26,8 +26,6 @@ public record NodeFiles(Path directory) {
 
     private static final String STATE = "state";
     private static final String PREFIX = "snapshot_";
-    private static final String SEGMENT = "\\d{20}\\.store";
-    private static final int DIGITS = 20;
     private static final int ATTEMPTS = 10;
 
     /// The state of a node after a restore or a recovery.
@@ -69,16 +67,6 @@ public record NodeFiles(Path directory) {
             names.add(name);
         }
         return names;
-    }
-
-    /// Whether the node's last snapshot has links to segments that begin before the entry `index`.
-    boolean snapshotBeginsBefore(long index) throws IOException {
-        Optional<Path> last = lastSnapshot();
-        return last.isPresent()
-                && list(last.get()).stream()
-                        .map(file -> String.valueOf(file.getFileName()))
-                        .filter(name -> name.matches(SEGMENT))
-                        .anyMatch(name -> Long.parseLong(name.substring(0, DIGITS)) < index);
     }
 
     private Optional<Path> lastSnapshot() throws IOException {

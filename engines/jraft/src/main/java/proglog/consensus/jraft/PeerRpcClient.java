@@ -9,6 +9,8 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import java.time.Duration;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +33,7 @@ final class PeerRpcClient implements RpcClient {
     private static final long SWEEP_MILLIS = 100;
 
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
+    private final FollowerProgress progress = new FollowerProgress();
     private final CatchUpThrottle throttle = new CatchUpThrottle(System.nanoTime());
     private final ScheduledExecutorService sweeper =
             Executors.newSingleThreadScheduledExecutor(
@@ -65,13 +69,22 @@ final class PeerRpcClient implements RpcClient {
                 .orElse(0L);
     }
 
-    /// Whether a reachable follower still needs the entry at `index`, or is installing a snapshot.
-    boolean isAnyBehind(long index) {
+    /// Whether a reachable follower that advances lacks the entry at `index`.
+    ///
+    /// @param isSending whether a follower has fetched a part of a snapshot lately
+    boolean isAnyCatchingUp(long index, boolean isSending) {
+        long now = System.nanoTime();
         return peers.entrySet().stream()
                 .filter(peer -> peer.getValue().isConnected())
                 .map(peer -> new PeerId(peer.getKey(), 0))
                 .filter(peer -> replicators.filter(group -> group.contains(peer)).isPresent())
-                .anyMatch(peer -> nextIndex(peer) <= index);
+                .anyMatch(peer ->
+                        progress.lacks(
+                                peer.getEndpoint().toString(),
+                                index,
+                                nextIndex(peer),
+                                isSending,
+                                now));
     }
 
     private PeerClient peer(Endpoint endpoint) {
@@ -149,7 +162,30 @@ final class PeerRpcClient implements RpcClient {
             InvokeContext context,
             InvokeCallback callback,
             long timeoutMillis) {
-        peer(endpoint).send((Message) request, callback, timeoutMillis);
+        InvokeCallback answer =
+                request instanceof InstallSnapshotRequest offer
+                        ? noting(endpoint.toString(), offer, callback)
+                        : callback;
+        peer(endpoint).send((Message) request, answer, timeoutMillis);
+    }
+
+    private InvokeCallback noting(
+            String follower, InstallSnapshotRequest offer, InvokeCallback callback) {
+        progress.offered(follower, offer.getMeta().getLastIncludedIndex());
+        return new InvokeCallback() {
+            @Override
+            public void complete(Object result, Throwable failure) {
+                boolean isInstalled =
+                        result instanceof InstallSnapshotResponse answer && answer.getSuccess();
+                progress.answered(follower, isInstalled, System.nanoTime());
+                callback.complete(result, failure);
+            }
+
+            @Override
+            public Executor executor() {
+                return callback.executor();
+            }
+        };
     }
 
     @Override

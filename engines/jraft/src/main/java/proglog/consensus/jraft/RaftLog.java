@@ -34,8 +34,6 @@ import proglog.storage.StorageListener;
 /// [proglog.CommitLog] does.
 final class RaftLog implements CommandLog, AutoCloseable {
 
-    private static final long MAX_BATCH_BYTES = 32 * 1024 * 1024;
-
     private final LogFiles files;
     private final StagedLog staged;
     private final WriteRetry retry = new WriteRetry();
@@ -103,7 +101,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
             LogEnd tail = end;
             long bytes = 0;
             for (NewEntry added : entries) {
-                if (bytes + added.payload().remaining() > MAX_BATCH_BYTES && !batch.isEmpty()) {
+                if (bytes + added.payload().remaining() > retention.settings().batchBytes()
+                        && !batch.isEmpty()) {
                     appendBatch(batch);
                     batch.clear();
                     bytes = 0;
@@ -126,21 +125,31 @@ final class RaftLog implements CommandLog, AutoCloseable {
         retry.run(log, () -> log.append(values, Deadline.never()));
         batch.forEach(newest::add);
         moveTo(LogEnd.after(batch.getLast()));
-        retention.deleteOld(log, floor - 1, this::header, clock);
+        retention.deleteOld(log, this::header, clock);
     }
 
-    /// Begins a new segment if the last one has old records, and deletes the segments that have
-    /// become too old. Returns whether there are more: Raft may still need them.
-    ///
-    /// Appends wait for it only while a segment begins.
-    boolean expire() {
+    /// Deletes the released segments that are too old or too many. Appends do not wait for it, and
+    /// it does not wait for an append that the disk refuses.
+    void expire() {
+        expireBefore(1);
+    }
+
+    /// The same, now that Raft reads no entry below `index` any more.
+    void expireBefore(long index) {
+        retention.release(index);
+        retention.deleteOld(files.log(), this::header, clock);
+    }
+
+    /// Begins a new segment if the last one has old records, or is too large.
+    void rollIfOverdue() {
         SegmentedLog log = files.log();
-        retention.setDue();
-        retention.deleteOld(log, floor - 1, this::header, clock);
         if (retention.isOverdue(log, this::header, clock)) {
             log.roll();
         }
-        return retention.hasOld(log, this::header, clock);
+    }
+
+    Retention retention() {
+        return retention;
     }
 
     /// Notes a failure that JRaft reports without its reason.
@@ -169,8 +178,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
         changing.lock();
         try {
             floor = Math.max(floor, index);
-            retention.setDue();
-            retention.deleteOld(files.log(), floor - 1, this::header, clock);
+            expireBefore(index);
         } finally {
             changing.unlock();
         }
@@ -217,7 +225,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
             files.replace();
             afterChange();
             floor = end.nextIndex();
-            retention.setDue();
+            retention.release(floor);
         } finally {
             changing.unlock();
         }

@@ -2,6 +2,7 @@ package proglog.consensus.jraft;
 
 import java.time.Duration;
 import proglog.consensus.ConsensusConfig;
+import proglog.storage.SegmentedLogConfig;
 
 /// The segment size and the retention of a [RaftLog]. Immutable.
 ///
@@ -10,7 +11,31 @@ import proglog.consensus.ConsensusConfig;
 /// @param retainAge files are deleted when their last record is older than this
 record RaftLogSettings(long segmentBytes, long retainBytes, Duration retainAge) {
 
+    /// Retention deletes whole segments, so the retained log has so many at least.
+    private static final int SEGMENTS = 8;
+
+    private static final long MIN_SEGMENT_BYTES = 64 * 1024;
+    private static final long MIB = 1024 * 1024;
+    private static final long MAX_BATCH_BYTES = 32 * MIB;
+
     static RaftLogSettings of(ConsensusConfig config) {
-        return new RaftLogSettings(config.segmentBytes(), config.retainBytes(), config.retainAge());
+        long part = Math.max(MIN_SEGMENT_BYTES, config.retainBytes() / SEGMENTS);
+        return new RaftLogSettings(
+                Math.min(config.segmentBytes(), part), config.retainBytes(), config.retainAge());
+    }
+
+    /// Whether retention deletes anything at all.
+    boolean forgets() {
+        return retainBytes < Long.MAX_VALUE || retainAge.compareTo(SegmentedLogConfig.FOREVER) < 0;
+    }
+
+    /// How many bytes of entries are written at once. They get into one segment, however full.
+    long batchBytes() {
+        return Math.clamp(retainBytes / SEGMENTS, MIB, MAX_BATCH_BYTES);
+    }
+
+    /// Whether a segment of `bytes` breaks the limit all by itself, as one of other settings may.
+    boolean isOversize(long bytes) {
+        return bytes - MIB > retainBytes;
     }
 }

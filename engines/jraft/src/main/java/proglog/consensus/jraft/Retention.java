@@ -2,26 +2,50 @@ package proglog.consensus.jraft;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.storage.AgeLimit;
 import proglog.storage.RetentionClock;
 import proglog.storage.SegmentInfo;
 import proglog.storage.SegmentedLog;
+import proglog.storage.SegmentedLogConfig;
 import proglog.storage.StorageListener;
 
 /// Deletes the oldest segments if the log is too large or they are too old, but no entry that Raft
 /// may still need. For many threads; one at a time deletes.
 ///
-/// It listens to the log, because there may be something to delete when a new segment begins.
+/// It listens to the log, because there may be something to delete when a new segment begins. It
+/// needs no lock that an append holds while it waits for room on the disk.
 final class Retention implements StorageListener {
+
+    private static final Logger logger = LoggerFactory.getLogger(Retention.class);
 
     private final RaftLogSettings settings;
     private final StorageListener listener;
+    private final RecentReads reads = new RecentReads();
     private final ReentrantLock deleting = new ReentrantLock();
+    private final AtomicLong released = new AtomicLong(1); // Raft needs the entries from here on
     private volatile boolean due = true; // written by any thread
+    private volatile Backlog backlog = Backlog.NONE; // written under deleting
+
+    /// What retention would delete, if Raft did not need it.
+    ///
+    /// @param index a snapshot up to this entry allows it; 0 if there is nothing to delete
+    /// @param excessBytes by how much the log is too large
+    /// @param sinceNanos since when there has been a backlog, by [System#nanoTime]
+    record Backlog(long index, long excessBytes, long sinceNanos) {
+
+        static final Backlog NONE = new Backlog(0, 0, 0);
+
+        boolean exists() {
+            return index != 0;
+        }
+    }
 
     Retention(RaftLogSettings settings, StorageListener listener) {
         this.settings = settings;
@@ -44,88 +68,129 @@ final class Retention implements StorageListener {
         listener.dropped(oldest);
     }
 
+    /// Notes that Raft needs no entry below `index`, and makes the next call of [#deleteOld] check
+    /// all segments.
+    void release(long index) {
+        released.accumulateAndGet(index, Math::max);
+        due = true;
+    }
+
+    RaftLogSettings settings() {
+        return settings;
+    }
+
+    /// The entries that JRaft is reading.
+    RecentReads reads() {
+        return reads;
+    }
+
+    /// What the last call of [#deleteOld] had to leave.
+    Backlog backlog() {
+        return backlog;
+    }
+
     /// Deletes the old segments of `log`, if anything has changed since the last call. If another
-    /// thread is deleting, leaves them to it.
+    /// thread is deleting, leaves them to it. A failure fails no append: the next call tries again.
     ///
-    /// @param kept the entry at this index and all later ones stay
     /// @param headers reads the header of an entry
     /// @param clock tells the age of an entry
-    void deleteOld(
-            SegmentedLog log, long kept, LongFunction<EntryHeader> headers, RetentionClock clock) {
-        if (!due || !deleting.tryLock()) {
+    void deleteOld(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
+        if (!due || !settings.forgets() || !deleting.tryLock()) {
             return;
         }
         try {
             due = false;
-            delete(log, kept, headers, clock);
+            delete(log, headers, clock);
+        } catch (CommitLogException failure) {
+            logger.warn("old records cannot be deleted, trying again: {}", failure.getMessage());
         } finally {
             deleting.unlock();
         }
     }
 
-    private void delete(
-            SegmentedLog log, long kept, LongFunction<EntryHeader> headers, RetentionClock clock) {
+    private void delete(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
         List<SegmentInfo> segments = log.segments();
         long bytes = segments.stream().mapToLong(SegmentInfo::bytes).sum();
+        long end = Math.max(endOfExcess(segments, bytes), endOfOld(log, segments, headers, clock));
+        // One entry stays: it has the number of earlier records.
+        long kept = Math.min(released.get(), segments.getLast().offsets().next()) - 1;
+        long waiting = 0;
         for (SegmentInfo oldest : segments) {
             long next = oldest.offsets().next();
-            if (next > kept
-                    || !(bytes > settings.retainBytes()
-                            || isOld(
-                                    headers.apply(next - 1),
-                                    clock,
-                                    () -> log.writtenBy(next - 1)))) {
-                return;
+            // A snapshot can cover the active segment only after another entry.
+            if (next > end || (waiting != 0 && oldest.equals(segments.getLast()))) {
+                break;
+            } else if (next > Math.min(kept, reads.lowest())) {
+                waiting = next;
+            } else {
+                log.truncatePrefix(next);
+                bytes -= oldest.bytes();
+                listener.dropped(oldest);
             }
-            log.truncatePrefix(next);
-            bytes -= oldest.bytes();
-            listener.dropped(oldest);
         }
+        long since = backlog.exists() ? backlog.sinceNanos() : System.nanoTime();
+        backlog = new Backlog(waiting, Math.max(0, bytes - settings.retainBytes()), since);
     }
 
-    /// Whether the last segment of `log` should end, although it is not full.
-    boolean isOverdue(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
-        OffsetRange active = log.segments().getLast().offsets();
-        if (!hasRecords(active, headers)) {
-            return false;
+    /// The index after the segments that make a log of `bytes` too large; 0 if there are none.
+    private long endOfExcess(List<SegmentInfo> segments, long bytes) {
+        if (settings.isOversize(segments.getLast().bytes())) {
+            return segments.getLast().offsets().next();
         }
+        long end = 0;
+        long left = bytes;
+        for (int i = 0; i < segments.size() - 1 && left > settings.retainBytes(); i++) {
+            end = segments.get(i).offsets().next();
+            left -= segments.get(i).bytes();
+        }
+        return end;
+    }
+
+    /// The index after the segments that are too old; 0 if there are none.
+    private long endOfOld(
+            SegmentedLog log,
+            List<SegmentInfo> segments,
+            LongFunction<EntryHeader> headers,
+            RetentionClock clock) {
+        long end = 0;
+        if (settings.retainAge().compareTo(SegmentedLogConfig.FOREVER) >= 0) {
+            return end;
+        }
+        for (SegmentInfo segment : segments) {
+            long last = segment.offsets().next() - 1;
+            if (segment.equals(segments.getLast()) && !hasRecords(segment.offsets(), headers)) {
+                break;
+            }
+            EntryHeader header = headers.apply(last);
+            if (header.timeNanos() == 0) {
+                continue; // it precedes the first record, and goes with it
+            }
+            if (!clock.isOlder(time(header), settings.retainAge(), () -> log.writtenBy(last))) {
+                break;
+            }
+            end = last + 1;
+        }
+        return end;
+    }
+
+    /// Whether the last segment of `log` should end, although no entry follows.
+    boolean isOverdue(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
+        SegmentInfo last = log.segments().getLast();
+        OffsetRange active = last.offsets();
         // An entry without records has the time of an earlier one, or none: then the segment ends
         // too early, which does no harm.
-        return clock.isOlder(
-                time(headers.apply(active.first())),
-                AgeLimit.mostOfOneSegment(settings.retainAge()),
-                () -> log.writtenBy(active.first()));
-    }
-
-    /// Whether `log` has records that are too old.
-    boolean hasOld(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
-        for (SegmentInfo segment : log.segments()) {
-            long last = segment.offsets().next() - 1;
-            if (segment.offsets().isEmpty()
-                    || !isOld(headers.apply(last), clock, () -> log.writtenBy(last))) {
-                return false;
-            }
-            if (hasRecords(segment.offsets(), headers)) {
-                return true;
-            }
-        }
-        return false;
+        return settings.isOversize(last.bytes())
+                || (hasRecords(active, headers)
+                        && clock.isOlder(
+                                time(headers.apply(active.first())),
+                                AgeLimit.mostOfOneSegment(settings.retainAge()),
+                                () -> log.writtenBy(active.first())));
     }
 
     private static boolean hasRecords(OffsetRange entries, LongFunction<EntryHeader> headers) {
         return !entries.isEmpty()
                 && headers.apply(entries.next() - 1).nextOffset()
                         > headers.apply(entries.first()).firstOffset();
-    }
-
-    /// Makes the next call of [#deleteOld] check all segments.
-    void setDue() {
-        due = true;
-    }
-
-    private boolean isOld(EntryHeader last, RetentionClock clock, Supplier<Instant> written) {
-        return last.timeNanos() != 0 // otherwise there is no record yet
-                && clock.isOlder(time(last), settings.retainAge(), written);
     }
 
     private static Instant time(EntryHeader header) {

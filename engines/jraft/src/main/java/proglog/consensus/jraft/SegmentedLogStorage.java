@@ -60,6 +60,7 @@ final class SegmentedLogStorage implements LogStorage {
 
     @Override
     public @Nullable LogEntry getEntry(long index) {
+        log.retention().reads().note(index);
         try {
             return EntryCodec.toRaft(reads.entry(index));
         } catch (OffsetOutOfRangeException _) {

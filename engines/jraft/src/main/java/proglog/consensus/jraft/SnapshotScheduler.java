@@ -1,5 +1,7 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -12,40 +14,55 @@ import org.slf4j.LoggerFactory;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 
-/// Makes JRaft take snapshots, and retries those that fail. For many threads.
-final class SnapshotScheduler {
+/// Makes JRaft take snapshots and release the entries before them, and retries what fails. For many
+/// threads.
+///
+/// A follower that needs a released entry has to start again with a snapshot, and under load it
+/// would never catch up. So both wait for a follower that advances, but only within limits.
+final class SnapshotScheduler implements StateSnapshots.Schedule {
 
     private static final Logger logger = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long MAX_PAUSE_MILLIS = 5_000;
+    private static final long POLL_MILLIS = 100;
+
+    // So long, and so far above its size, retention waits for a follower.
+    private static final long MAX_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MAX_EXCESS_BYTES = 32 * 1024 * 1024;
 
     private final JRaftNode raft;
     private final NodeImpl node;
+    private final RaftLog log;
+    private final SpareRoom room;
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final AtomicBoolean isFailing = new AtomicBoolean(); // and that was logged
+    private long checked; // the backlog that `applied` has seen last; by the thread that applies
 
-    SnapshotScheduler(JRaftNode raft) {
+    SnapshotScheduler(JRaftNode raft, SpareRoom room) {
         this.raft = raft;
         this.node = raft.node();
+        this.log = raft.log();
+        this.room = room;
     }
 
-    /// Schedules a snapshot, and returns at once. The previous one reaches up to `last`.
-    void soon(long last) {
+    @Override
+    public void soon(long last) {
         if (isDue.compareAndSet(false, true)) {
             Thread.ofVirtual().name("raft-snapshot").start(() -> take(last, FIRST_PAUSE_MILLIS));
         }
     }
 
-    // Each snapshot releases the log before the previous one. A follower that still needs that part
-    // would have to start again with the new snapshot, and under load it would never catch up.
+    // Each snapshot releases the log before the previous one, which reaches up to `last`. To send
+    // the entry after it, JRaft needs the term of `last`, too.
     private void take(long last, long pauseMillis) {
         if (raft.isOver()) {
             isDue.set(false);
-        } else if (raft.calls().filter(calls -> calls.isAnyBehind(last)).isPresent()) {
-            later(pauseMillis, () -> take(last, next(pauseMillis)));
+        } else if (isTooEarly() || (canWait() && isNeededByFollower(last + 1))) {
+            later(POLL_MILLIS, () -> take(last, pauseMillis));
         } else {
+            room.freeForSnapshot();
             node.snapshot(status -> {
                 if (status.isOk()) {
                     if (isFailing.getAndSet(false)) {
@@ -60,6 +77,72 @@ final class SnapshotScheduler {
                 later(pauseMillis, () -> take(last, next(pauseMillis)));
             });
         }
+    }
+
+    // A snapshot of an entry that a full disk lacks would fail, and one before the backlog's end
+    // would use up the spare room.
+    private boolean isTooEarly() {
+        try {
+            return (log.retry().obstacle().isPresent()
+                            && node.getLastAppliedLogIndex() >= log.nextIndex())
+                    || (room.isNeeded()
+                            && node.getLastAppliedLogIndex() < log.retention().backlog().index());
+        } catch (IllegalStateException _) { // the node is starting, or has stopped
+            return true;
+        }
+    }
+
+    private boolean canWait() {
+        Retention.Backlog backlog = log.retention().backlog();
+        return !backlog.exists()
+                || (backlog.excessBytes() < MAX_EXCESS_BYTES
+                        && System.nanoTime() - backlog.sinceNanos() < MAX_WAIT_NANOS
+                        && !room.isNeeded());
+    }
+
+    private boolean isNeededByFollower(long index) {
+        boolean isSending = raft.snapshotLinks().isSending();
+        return raft.calls().filter(calls -> calls.isAnyCatchingUp(index, isSending)).isPresent();
+    }
+
+    // A follower applies entries from memory, also those that its full disk will not take. After
+    // one of them, no snapshot is possible. So the snapshot that frees the disk cannot queue up.
+    @Override
+    public void applied(Iterator entry, long last) {
+        long wanted = log.retention().backlog().index();
+        if (wanted <= last || wanted == checked || entry.getIndex() < wanted) {
+            return;
+        }
+        checked = wanted;
+        if (room.isNeeded() && isStoredSoon(entry)) {
+            room.freeForSnapshot();
+            Closure ignored = _ -> {}; // Expiry goes on from here, or asks for another snapshot
+            entry.commitAndSnapshotSync(ignored);
+        }
+    }
+
+    private boolean isStoredSoon(Iterator entry) {
+        try {
+            log.awaitStored(entry.getIndex(), Deadline.after(Duration.ofSeconds(1)));
+            return true;
+        } catch (LogUnavailableException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /// Takes the next step to release the entries below `wanted`. The last snapshot reaches up to
+    /// `last`.
+    void release(ReleasedEntries released, long wanted, long last) {
+        Runnable delete = () -> log.expireBefore(released.end());
+        if (released.end() <= Math.min(wanted, last) && !(canWait() && isNeededByFollower(last))) {
+            released.extendToSnapshot(delete);
+        } else if (last < wanted && wanted < log.nextIndex()) {
+            soon(last);
+        }
+        delete.run();
     }
 
     private static long next(long pauseMillis) {

@@ -1,6 +1,7 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -13,7 +14,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Bytes;
@@ -33,21 +33,31 @@ final class StateSnapshots<R> {
     private final StateMachine<R> machine;
     private final NodeDirectory nodeDirectory;
     private final long everyBytes;
-    private final LongConsumer isDue;
+    private final Schedule schedule;
     private long grown; // bytes since the last snapshot
     private volatile long index; // written by the one thread
+
+    /// Brings snapshots about. In both methods the previous snapshot reaches up to `last`.
+    interface Schedule {
+
+        /// Schedules a snapshot, and returns at once.
+        void soon(long last);
+
+        /// Takes a snapshot of `entry`, which has just been applied, if that cannot wait.
+        void applied(Iterator entry, long last);
+    }
 
     StateSnapshots(
             SnapshotFiles files,
             StateMachine<R> machine,
             NodeDirectory nodeDirectory,
             long everyBytes,
-            LongConsumer isDue) {
+            Schedule schedule) {
         this.files = files;
         this.machine = machine;
         this.nodeDirectory = nodeDirectory;
         this.everyBytes = everyBytes;
-        this.isDue = isDue;
+        this.schedule = schedule;
     }
 
     /// The last index in the latest snapshot, or 0.
@@ -55,12 +65,17 @@ final class StateSnapshots<R> {
         return index;
     }
 
+    /// Called after each command, before `entry` moves on to the next.
+    void applied(Iterator entry) {
+        schedule.applied(entry, index);
+    }
+
     /// Counts `bytes` more of applied entries.
     void grown(long bytes) {
         grown += bytes;
         if (grown >= everyBytes) {
             grown = 0;
-            isDue.accept(index);
+            schedule.soon(index);
         }
     }
 

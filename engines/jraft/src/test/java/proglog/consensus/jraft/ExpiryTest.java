@@ -48,7 +48,7 @@ final class ExpiryTest {
         this.expiry =
                 new Expiry(
                         log,
-                        new NodeFiles(directory),
+                        new SpareRoom(directory, log),
                         new Expiry.Steps() {
                             @Override
                             public void proposeEntry() {
@@ -57,9 +57,17 @@ final class ExpiryTest {
                             }
 
                             @Override
-                            public void takeSnapshot() {
+                            public void release(long index) {
                                 steps.add("snapshot");
                                 snapshotAsJRaft();
+                            }
+
+                            @Override
+                            public void unlinkBefore(long index) throws IOException {
+                                new SnapshotLinks(
+                                                Files.createDirectories(
+                                                        directory.resolve("snapshots")))
+                                        .unlinkBefore(index);
                             }
                         },
                         PATIENCE);
@@ -139,6 +147,33 @@ final class ExpiryTest {
         Instant oldest = Instant.ofEpochSecond(0, log.header(log.firstIndex()).timeNanos());
         assertThat(Duration.between(oldest, now)).isLessThan(AGE.plus(AGE.dividedBy(4)));
         assertThat(log.segments()).extracting(SegmentInfo::offsets).hasSizeLessThan(16);
+    }
+
+    @Test
+    void aFirstSegmentWithoutRecordsKeepsNoLaterOne() {
+        log.append(List.of(Logs.noOp(1, 1)));
+        log.read(files -> {
+            files.roll();
+            return files;
+        });
+        append(5);
+
+        now = now.plus(AGE).plusSeconds(1);
+        for (int i = 0; i < 10; i++) {
+            expiry.check();
+        }
+
+        assertThat(log.header(log.firstIndex()).firstOffset()).as("deleted records").isEqualTo(5);
+    }
+
+    @Test
+    void addsNoEntriesToALogThatNeverHadARecord() {
+        log.append(List.of(Logs.noOp(1, 1)));
+        for (int i = 0; i < 2 * PATIENCE + 1; i++) {
+            expiry.check();
+        }
+
+        assertThat(steps).isEmpty();
     }
 
     private void append(int count) {

@@ -1,0 +1,59 @@
+package proglog.consensus.jraft;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// Tells the followers that catch up from those that stand still. For many threads.
+///
+/// A follower advances while its next index changes, or while it fetches a snapshot. One that fails
+/// to install snapshot after snapshot, as on a full disk, stands still.
+final class FollowerProgress {
+
+    private static final long STILL_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final int ATTEMPTS = 2;
+
+    private static final class Follower {
+        private long next = -1; // its next index, when it was looked at last
+        private long movedNanos;
+        private long offered; // the last entry of the snapshot that it is installing, or 0
+        private int failures; // of snapshots, in a row
+    }
+
+    private final Map<String, Follower> followers = new HashMap<>(); // guarded by this
+
+    /// Notes that the follower `name` is offered a snapshot up to `index`.
+    synchronized void offered(String name, long index) {
+        follower(name).offered = index;
+    }
+
+    /// Notes its answer to that, or that there is none.
+    synchronized void answered(String name, boolean isInstalled, long now) {
+        Follower follower = follower(name);
+        follower.offered = 0;
+        follower.failures = isInstalled ? 0 : follower.failures + 1;
+        if (follower.failures < ATTEMPTS) {
+            follower.movedNanos = now;
+        }
+    }
+
+    /// Whether the follower `name` advances, and lacks the entry at `index`.
+    ///
+    /// @param next the index of its next entry; 0 if it has not answered yet
+    /// @param isSending whether a follower has fetched a part of a snapshot lately
+    synchronized boolean lacks(String name, long index, long next, boolean isSending, long now) {
+        Follower follower = follower(name);
+        if (next != follower.next) {
+            follower.next = next;
+            follower.movedNanos = now;
+        }
+        if (follower.offered != 0) {
+            return follower.offered < index && isSending && follower.failures < ATTEMPTS;
+        }
+        return next <= index && now - follower.movedNanos < STILL_NANOS;
+    }
+
+    private Follower follower(String name) {
+        return followers.computeIfAbsent(name, _ -> new Follower());
+    }
+}

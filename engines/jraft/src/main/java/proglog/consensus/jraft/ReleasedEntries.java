@@ -1,0 +1,56 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.storage.LogManager;
+import java.lang.invoke.MethodHandles;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// The front of the log that JRaft reads no more. For many threads.
+///
+/// JRaft releases the entries before its last snapshot but one, and tells the log so through the
+/// queue of writes, which stands still while the disk is full. Its `LogManager` can do better, but
+/// the node has no method that returns it. So this class reads the private field.
+final class ReleasedEntries {
+
+    private final LogManager manager;
+    private final AtomicBoolean isReleasing = new AtomicBoolean();
+
+    private ReleasedEntries(LogManager manager) {
+        this.manager = manager;
+    }
+
+    /// Those of `node`, which has been started.
+    static ReleasedEntries of(NodeImpl node) {
+        try {
+            return new ReleasedEntries(
+                    (LogManager)
+                            MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup())
+                                    .findVarHandle(NodeImpl.class, "logManager", LogManager.class)
+                                    .get(node));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("retention does not know this version of JRaft", e);
+        }
+    }
+
+    /// The first index that JRaft may still read.
+    long end() {
+        return manager.getFirstLogIndex();
+    }
+
+    /// Releases all entries up to the last snapshot, and then runs `next`. Returns at once: JRaft
+    /// moves [#end], and may then wait for a place in its queue.
+    void extendToSnapshot(Runnable next) {
+        if (isReleasing.compareAndSet(false, true)) {
+            Thread.ofVirtual()
+                    .name("raft-release")
+                    .start(() -> {
+                        try {
+                            manager.clearBufferedLogs();
+                        } finally {
+                            isReleasing.set(false);
+                        }
+                        next.run();
+                    });
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/// The hard links of a node's snapshots to its segments. For many threads.
+///
+/// A link keeps a segment on the disk after retention has deleted it. A snapshot needs no more of
+/// the log than the log has, so the link is deleted, too, unless a follower is fetching it.
+final class SnapshotLinks {
+
+    private final Path snapshots;
+    private final Set<SnapshotTransfer> transfers = ConcurrentHashMap.newKeySet();
+    private final ReentrantLock changing = new ReentrantLock();
+
+    /// @param snapshots the directory with a folder for each snapshot
+    SnapshotLinks(Path snapshots) {
+        this.snapshots = snapshots;
+    }
+
+    /// Begins to send the snapshot in `folder`, whose files are in `table`.
+    SnapshotTransfer beginTransfer(Path folder, LocalSnapshotMetaTable table) {
+        changing.lock();
+        try {
+            removeMissing(folder, table);
+            SnapshotTransfer transfer = new SnapshotTransfer(folder, table);
+            transfers.add(transfer);
+            return transfer;
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    void endTransfer(SnapshotTransfer transfer) {
+        transfers.remove(transfer);
+    }
+
+    /// Runs `closing` while no link is deleted. JRaft deletes a snapshot when it closes a writer or
+    /// a reader, and gives up if a file disappears meanwhile.
+    void close(Closeable closing) throws IOException {
+        changing.lock();
+        try {
+            closing.close();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /// Whether a follower has fetched a part of a snapshot lately.
+    boolean isSending() {
+        return transfers.stream().anyMatch(SnapshotTransfer::advances);
+    }
+
+    /// Deletes the links to segments that end before the entry at `index`.
+    void unlinkBefore(long index) throws IOException {
+        List<Path> folders;
+        try (Stream<Path> listed = Files.list(snapshots)) {
+            folders = listed.filter(SnapshotLinks::isSnapshot).toList();
+        }
+        for (Path folder : folders) {
+            changing.lock();
+            try {
+                if (transfers.stream().noneMatch(one -> one.advances() && one.isOf(folder))) {
+                    unlink(folder, index);
+                }
+            } catch (NoSuchFileException _) {
+                // a new snapshot has replaced it
+            } finally {
+                changing.unlock();
+            }
+        }
+    }
+
+    private static boolean isSnapshot(Path path) {
+        return String.valueOf(path.getFileName()).startsWith(Snapshot.JRAFT_SNAPSHOT_PREFIX)
+                && Files.isDirectory(path);
+    }
+
+    // Oldest first, and an index before its store: what is left is a log at any moment. JRaft's
+    // list of the files comes last, because writing it needs room.
+    private static void unlink(Path folder, long index) throws IOException {
+        List<StoreName> stores = StoreName.in(folder);
+        int count = 0;
+        while (count + 1 < stores.size() && stores.get(count + 1).base() <= index) {
+            Files.deleteIfExists(folder.resolve(stores.get(count).index()));
+            Files.deleteIfExists(folder.resolve(stores.get(count).name()));
+            count++;
+        }
+        LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+        String list = folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();
+        if (count > 0 && Files.exists(Path.of(list)) && table.loadFromFile(list)) {
+            removeMissing(folder, table);
+            var _ = table.saveToFile(list);
+        }
+    }
+
+    private static void removeMissing(Path folder, LocalSnapshotMetaTable table) {
+        List.copyOf(table.listFiles()).stream()
+                .filter(name -> Files.notExists(folder.resolve(name)))
+                .forEach(table::removeFile);
+    }
+}

@@ -1,0 +1,72 @@
+package proglog.consensus.jraft;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A file that only takes up room, so that retention can free a full disk. For many threads.
+///
+/// Nothing is deleted without a snapshot, and after a start no snapshot is taken before a leader
+/// has stored an entry. Both need room. The log gets its part first, for it would use all of it.
+final class SpareRoom {
+
+    private static final Logger logger = LoggerFactory.getLogger(SpareRoom.class);
+    private static final int SNAPSHOT_BYTES = 256 * 1024;
+    private static final int BYTES = SNAPSHOT_BYTES + 1280 * 1024;
+    private static final long SHORT_BYTES = 8 * 1024 * 1024;
+
+    private final File directory;
+    private final File file;
+    private final RaftLog log;
+    private final ReentrantLock resizing = new ReentrantLock();
+
+    SpareRoom(Path directory, RaftLog log) {
+        this.directory = directory.toFile();
+        this.file = directory.resolve("room").toFile();
+        this.log = log;
+    }
+
+    /// Whether retention waits for Raft while the disk is full, or nearly.
+    boolean isNeeded() {
+        return log.retention().backlog().exists()
+                && (log.retry().obstacle().isPresent() || directory.getUsableSpace() < SHORT_BYTES);
+    }
+
+    /// Frees the log's part if it is needed, and takes all of the room again when it can be spared.
+    void adjust() {
+        if (isNeeded()) {
+            resize(Math.min(file.length(), SNAPSHOT_BYTES));
+        } else if (file.length() < BYTES && directory.getUsableSpace() > 2L * BYTES) {
+            resize(BYTES);
+        }
+    }
+
+    /// Frees the rest if it is needed. A snapshot follows.
+    void freeForSnapshot() {
+        if (isNeeded()) {
+            resize(0);
+        }
+    }
+
+    private void resize(long bytes) {
+        resizing.lock();
+        try (RandomAccessFile open = new RandomAccessFile(file, "rw")) {
+            long length = open.length();
+            if (bytes > length) {
+                open.seek(length);
+                open.write(new byte[(int) (bytes - length)]); // a hole would take no room
+            } else if (bytes < length) {
+                open.setLength(bytes);
+                open.getFD().sync(); // a journal frees the blocks when it is written
+            }
+        } catch (IOException e) { // then retention has to do with the room that there is
+            logger.debug("{} did not get a size of {} bytes", file, bytes, e);
+        } finally {
+            resizing.unlock();
+        }
+    }
+}
