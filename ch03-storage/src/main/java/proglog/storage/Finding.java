@@ -19,7 +19,8 @@ record Finding(Kind kind, Path file, Damage damage, String consequence) {
         STALE_INDEX("stale index"),
         /// A file of an earlier state. Deleted when the log is opened.
         LEFTOVER("leftover"),
-        /// A file that the process with the open log has deleted since the directory was listed.
+        /// A file that the process with the open log has deleted or replaced since the directory
+        /// was listed.
         GONE("gone"),
         /// A file that cannot be read, so nothing is known about its content.
         UNREADABLE("unreadable");
@@ -33,6 +34,12 @@ record Finding(Kind kind, Path file, Damage damage, String consequence) {
         String text() {
             return text;
         }
+    }
+
+    /// The same, if the segment is no part of the log any more.
+    Finding ofAFileThatIsGone() {
+        return new Finding(
+                Kind.GONE, file, damage, "the segment was deleted or replaced meanwhile");
     }
 
     @Override

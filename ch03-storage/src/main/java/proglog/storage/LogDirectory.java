@@ -20,7 +20,20 @@ record LogDirectory(List<SegmentFiles> segments, List<Finding> findings) {
     private static final Pattern FILE = Pattern.compile("(.*)\\.(store|index|store\\.tmp)");
     private static final Pattern HOLDER = Pattern.compile("process (\\d{1,18}) .*");
 
+    /// The files as far as the last segment that there is now.
+    ///
+    /// A listing may or may not have a file that is created meanwhile, so it may have a gap. The
+    /// second listing has every store up to the last one of the first.
     static LogDirectory list(Path directory) throws IOException {
+        List<SegmentFiles> first = listOnce(directory).segments();
+        LogDirectory second = listOnce(directory);
+        long last = first.isEmpty() ? Long.MAX_VALUE : first.getLast().base();
+        List<SegmentFiles> known =
+                second.segments().stream().filter(files -> files.base() <= last).toList();
+        return known.isEmpty() ? second : new LogDirectory(known, second.findings());
+    }
+
+    private static LogDirectory listOnce(Path directory) throws IOException {
         List<Finding> findings = new ArrayList<>();
         TreeMap<Long, SegmentFiles> stores = new TreeMap<>();
         TreeMap<Long, SegmentFiles> indexes = new TreeMap<>();
@@ -37,7 +50,9 @@ record LogDirectory(List<SegmentFiles> segments, List<Finding> findings) {
             }
         }
         indexes.keySet().removeAll(stores.keySet());
-        indexes.values().forEach(files -> findings.add(storeMissing(files)));
+        indexes.values().stream() // in this order, for a log in use deletes an index first
+                .filter(files -> Files.notExists(files.store()) && Files.exists(files.index()))
+                .forEach(files -> findings.add(storeMissing(files)));
         return new LogDirectory(List.copyOf(stores.values()), findings);
     }
 

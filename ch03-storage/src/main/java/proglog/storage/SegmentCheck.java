@@ -71,7 +71,12 @@ final class SegmentCheck {
                 footer.filter(f -> !f.matches(store)).ifPresent(f -> foreign(f, store));
                 try (IndexCheck index = IndexCheck.open(disk, files, matching, visitor::finding)) {
                     boolean sealed = matching.isPresent();
-                    boolean end = last && (!sealed || Files.notExists(following(matching.get())));
+                    // The index goes first when a log deletes the segments from this one on.
+                    boolean end =
+                            last
+                                    && (!sealed
+                                            || (Files.notExists(following(matching.get()))
+                                                    && Files.exists(files.index())));
                     SegmentSummary summary =
                             new StoreCheck(files, store, end && !sealed, index, visitor)
                                     .run(sealed);

@@ -270,6 +270,9 @@ public final class SegmentedLog implements CommitLog {
     /// which must have been appended, and maybe later ones; it keeps them when this log deletes
     /// them. `target` is an existing directory of the same file system. The content of the files is
     /// synced, the names in `target` are not.
+    ///
+    /// This log goes on writing to the last store. A copy of that link must be cut after the
+    /// records below `offset`: see [StoreStream].
     public List<String> linkTo(Path target, long offset) {
         requireOpen();
         List<String> names = new ArrayList<>();

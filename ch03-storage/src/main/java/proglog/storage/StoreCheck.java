@@ -69,15 +69,30 @@ final class StoreCheck {
     /// there is none.
     private boolean step() throws IOException {
         try {
-            Frame frame = reader.next(store.size(), offset);
-            if (!frame.isFilled()) {
-                throw new DamagedFrameException(
-                        frame.position(), frame.count() + " records in the frame", "others");
-            }
-            intact(frame);
+            intact(next());
             return true;
         } catch (DamagedFrameException e) {
             return damaged(e.damage());
+        }
+    }
+
+    private Frame next() throws IOException, DamagedFrameException {
+        Frame frame = reader.next(store.size(), offset);
+        if (!frame.isFilled()) {
+            throw new DamagedFrameException(
+                    frame.position(), frame.count() + " records in the frame", "others");
+        }
+        return frame;
+    }
+
+    /// Reads the frame at `position` once more, and returns whether it is intact now.
+    private boolean isWrittenByNow(long position) throws IOException {
+        reader = new FrameReader(store, position);
+        try {
+            intact(next());
+            return true;
+        } catch (DamagedFrameException _) {
+            return false;
         }
     }
 
@@ -103,7 +118,13 @@ final class StoreCheck {
             end = damage.position();
             return true;
         }
-        if (last && TornWriteCheck.witness(store, damage.position(), offset) < 0) {
+        boolean isTorn = last && TornWriteCheck.witness(store, damage.position(), offset) < 0;
+        // A process that has the log open replaces zeros by frames, in order. So after a later
+        // frame was found, this one is complete, unless it is damaged.
+        if (last && isWrittenByNow(damage.position())) {
+            return true;
+        }
+        if (isTorn) {
             torn(damage);
             return false;
         }

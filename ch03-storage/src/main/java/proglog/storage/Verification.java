@@ -34,7 +34,9 @@ record Verification(List<SegmentSummary> segments, List<Finding> findings) {
     /// Verifies the segments in `directory` that may hold offsets of `range`.
     static Verification of(Disk disk, Path directory, OffsetRange range, LogVisitor visitor)
             throws IOException {
-        return new Verifier(disk, range, visitor).verify(LogDirectory.list(directory));
+        LogDirectory listed = LogDirectory.list(directory);
+        ListedStores stores = ListedStores.of(listed.segments());
+        return new Verifier(new ShrinkingFiles(disk), stores, range, visitor).verify(listed);
     }
 
     Verdict verdict() {
@@ -65,13 +67,16 @@ record Verification(List<SegmentSummary> segments, List<Finding> findings) {
     private static final class Verifier implements LogVisitor {
 
         private final Disk disk;
+        private final ListedStores stores;
         private final OffsetRange range;
         private final LogVisitor visitor;
         private final List<SegmentSummary> summaries = new ArrayList<>();
         private final List<Finding> findings = new ArrayList<>();
+        private Optional<Path> current = Optional.empty(); // the store that is being verified
 
-        Verifier(Disk disk, OffsetRange range, LogVisitor visitor) {
+        Verifier(Disk disk, ListedStores stores, OffsetRange range, LogVisitor visitor) {
             this.disk = disk;
+            this.stores = stores;
             this.range = range;
             this.visitor = visitor;
         }
@@ -99,6 +104,7 @@ record Verification(List<SegmentSummary> segments, List<Finding> findings) {
                 StoreHeader header,
                 Optional<SegmentSummary> left,
                 boolean last) {
+            current = Optional.of(files.store());
             SegmentCheck check = new SegmentCheck(disk, files, this);
             left.ifPresent(summary -> check.checkAdjacent(summary, header));
             return check.run(header, last);
@@ -154,7 +160,12 @@ record Verification(List<SegmentSummary> segments, List<Finding> findings) {
         }
 
         @Override
-        public void finding(Finding finding) {
+        public void finding(Finding found) {
+            boolean isGone =
+                    found.kind() != Finding.Kind.GONE
+                            && (stores.isGone(found.file())
+                                    || current.filter(stores::isGone).isPresent());
+            Finding finding = isGone ? found.ofAFileThatIsGone() : found;
             findings.add(finding);
             visitor.finding(finding);
         }
