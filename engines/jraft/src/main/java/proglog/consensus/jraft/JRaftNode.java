@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.Bytes;
+import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
@@ -32,6 +35,7 @@ import proglog.storage.DurableFiles;
 /// For many threads.
 final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
+    private static final Logger logger = LoggerFactory.getLogger(JRaftNode.class);
     private static final long COMMAND_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeImpl node;
@@ -62,7 +66,8 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.connections = new VoterConnections(network, node);
         this.log = log;
         this.votes = votes;
-        this.snapshotLinks = new SnapshotLinks(JRaftOptions.snapshots(config.directory()));
+        this.snapshotLinks =
+                new SnapshotLinks(JRaftOptions.snapshots(config.directory()), this::cannotSend);
         this.server = PeerRpcServer.create(log);
         this.nodeDirectory = new NodeDirectory(config.founders());
         this.leadership = new LeadershipTracker(nodeDirectory);
@@ -167,6 +172,12 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                     .name("yield-leadership")
                     .start(() -> node.transferLeadershipTo(PeerId.ANY_PEER));
         }
+    }
+
+    // A follower waits for the snapshot, and another leader's may be whole.
+    private void cannotSend(CorruptLogException damage) {
+        logger.error("a snapshot cannot be sent: {}", damage.getMessage());
+        yieldLeadership();
     }
 
     private void sendCommitIndex() {

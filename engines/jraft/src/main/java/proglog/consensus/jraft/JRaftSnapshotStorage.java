@@ -14,11 +14,14 @@ import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
 
 /// JRaft's snapshot storage, but a failed snapshot does not end the node, as it would in JRaft: it
 /// is tried again. For many threads.
@@ -115,6 +118,9 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
                 return;
             }
             isClosed = true;
+            if (isOk() && getCurrentMeta() == null) { // JRaft sets it for a node's own snapshots
+                checkReceived();
+            }
             boolean wasOk = isOk();
             try {
                 links.close(() -> super.close(keepsDataOnError));
@@ -123,6 +129,18 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
             }
             if (wasOk) {
                 requireInPlace(getSnapshotIndex());
+            }
+        }
+
+        // Once it has replaced the last snapshot, the node cannot start without it.
+        private void checkReceived() {
+            Set<String> names = new HashSet<>(listFiles());
+            names.add(JRAFT_SNAPSHOT_META_FILE);
+            try {
+                SnapshotCheck.of(Path.of(temporary), names);
+            } catch (IOException | CommitLogException failure) {
+                logger.warn("the leader's snapshot is refused: {}", failure.getMessage());
+                setError(RaftError.EINTERNAL, "%s", failure.toString());
             }
         }
     }

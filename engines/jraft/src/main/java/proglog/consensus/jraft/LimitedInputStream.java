@@ -41,6 +41,11 @@ final class LimitedInputStream extends FilterInputStream {
         return skipped;
     }
 
+    /// Skips what is left. Fails if the other stream ends before.
+    void skipRest() throws IOException {
+        skipNBytes(left);
+    }
+
     @Override
     public int available() throws IOException {
         return (int) Math.min(left, super.available());

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import proglog.OffsetRange;
 import proglog.consensus.ClusterNode;
@@ -24,7 +26,7 @@ import proglog.storage.StorageListener;
 /// @param directory where the node keeps everything
 public record NodeFiles(Path directory) {
 
-    private static final String STATE = "state";
+    private static final String STATE = SnapshotState.FILE;
     private static final String PREFIX = "snapshot_";
     private static final int ATTEMPTS = 10;
 
@@ -40,8 +42,8 @@ public record NodeFiles(Path directory) {
     public record LastEntry(long term, long index) {}
 
     /// Links the files of the node's last snapshot into the empty directory `target`, and returns
-    /// their names. Later snapshots do not change them, but one may grow at its end, which does no
-    /// harm.
+    /// their names. Later snapshots do not change them, but the log goes on writing to the last
+    /// store: [#sizesToCopy] says where a copy of it ends.
     public List<String> linkSnapshot(Path target) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -55,16 +57,37 @@ public record NodeFiles(Path directory) {
         }
     }
 
+    /// How many bytes a copy needs of each file of the linked snapshot in `folder`, in the order in
+    /// which [SnapshotCheck] finds damage soonest. Fails with [proglog.CorruptLogException] if the
+    /// state or the last store is damaged.
+    public static SequencedMap<String, Long> sizesToCopy(Path folder) throws IOException {
+        SequencedMap<String, Long> sizes = new LinkedHashMap<>();
+        for (Path file : list(folder).stream().sorted().toList()) {
+            sizes.put(String.valueOf(file.getFileName()), Files.size(file));
+        }
+        long index = SnapshotState.read(folder.resolve(STATE)).index();
+        sizes.putFirst(STATE, Files.size(folder.resolve(STATE)));
+        List<StoreName> stores = StoreName.among(sizes.keySet());
+        if (!stores.isEmpty()) {
+            String last = stores.getLast().name();
+            sizes.put(last, new SnapshotStore(folder.resolve(last), index).neededBytes());
+        }
+        return sizes;
+    }
+
     private List<String> link(Path target) throws IOException {
         Path last =
                 lastSnapshot()
                         .orElseThrow(
                                 () -> new IOException(directory + " holds no snapshot to copy"));
         List<String> names = new ArrayList<>();
-        for (Path file : list(last)) {
+        // In order: retention deletes the oldest first, so it fails a link rather than leave a gap.
+        for (Path file : list(last).stream().sorted().toList()) {
             String name = String.valueOf(file.getFileName());
-            Files.createLink(target.resolve(name), file);
-            names.add(name);
+            if (!name.endsWith(".tmp")) { // JRaft's list of files, while it is being replaced
+                Files.createLink(target.resolve(name), file);
+                names.add(name);
+            }
         }
         return names;
     }
@@ -114,6 +137,8 @@ public record NodeFiles(Path directory) {
     public Held finishRestore(ConsensusConfig config, String clusterId) throws IOException {
         Path incoming = directory.resolve("snapshots").resolve("incoming");
         SnapshotState state = SnapshotState.read(incoming.resolve(STATE));
+        List<String> names = StoreName.in(incoming).stream().map(StoreName::name).toList();
+        SnapshotStore.cutLast(incoming, names, state.index());
         Path log = directory.resolve("log");
         DurableFiles.createDirectories(log);
         for (Path file : list(incoming)) {

@@ -15,7 +15,7 @@ import proglog.storage.DurableFiles;
 /// one thread at a time: the one that applies.
 final class SnapshotFiles {
 
-    private static final String STATE = "state";
+    private static final String STATE = SnapshotState.FILE;
 
     private final RaftLog log;
 

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import proglog.CorruptLogException;
 
 /// The hard links of a node's snapshots to its segments. For many threads.
 ///
@@ -21,11 +23,14 @@ import java.util.stream.Stream;
 final class SnapshotLinks {
 
     private final Path snapshots;
+    private final Consumer<CorruptLogException> onDamage;
     private final Set<SnapshotTransfer> transfers = ConcurrentHashMap.newKeySet();
     private final ReentrantLock changing = new ReentrantLock();
 
     /// @param snapshots the directory with a folder for each snapshot
-    SnapshotLinks(Path snapshots) {
+    /// @param onDamage is told if a segment cannot be sent because it is damaged
+    SnapshotLinks(Path snapshots, Consumer<CorruptLogException> onDamage) {
+        this.onDamage = onDamage;
         this.snapshots = snapshots;
     }
 
@@ -34,7 +39,7 @@ final class SnapshotLinks {
         changing.lock();
         try {
             removeMissing(folder, table);
-            SnapshotTransfer transfer = new SnapshotTransfer(folder, table);
+            SnapshotTransfer transfer = new SnapshotTransfer(folder, table, onDamage);
             transfers.add(transfer);
             return transfer;
         } finally {

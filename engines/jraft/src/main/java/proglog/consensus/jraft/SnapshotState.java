@@ -33,6 +33,9 @@ import proglog.storage.DurableFiles;
 /// @param nextOffset the number of records up to and including that entry
 record SnapshotState(long index, long term, long nextOffset) {
 
+    /// The name of the file in a snapshot.
+    static final String FILE = "state";
+
     private static final int MAGIC = 0x504C5353; // PLSS
     private static final int VERSION = 1;
     private static final int HEADER_BYTES = 32;
@@ -63,9 +66,17 @@ record SnapshotState(long index, long term, long nextOffset) {
 
     /// Reads the header of `file`, and verifies the checksum.
     static SnapshotState read(Path file) throws IOException {
+        try (DataInputStream content = open(file)) {
+            return read(content, Files.size(file), file.toString());
+        }
+    }
+
+    /// The same for the `size` bytes of `content`, which messages call `file`.
+    static SnapshotState read(InputStream content, long size, String file) throws IOException {
         CRC32C crc = new CRC32C();
-        long checked = Files.size(file) - Long.BYTES;
-        try (DataInputStream plain = open(file)) {
+        long checked = size - Long.BYTES;
+        try {
+            DataInputStream plain = new DataInputStream(content);
             DataInputStream in = new DataInputStream(new CheckedInputStream(plain, crc));
             int magic = in.readInt();
             int version = in.readInt();
@@ -83,7 +94,7 @@ record SnapshotState(long index, long term, long nextOffset) {
             return state;
         } catch (EOFException e) {
             throw new CorruptLogException(
-                    "%s: expected a snapshot, found %s bytes".formatted(file, Files.size(file)), e);
+                    "%s: expected a snapshot, found %s bytes".formatted(file, size), e);
         }
     }
 

@@ -1,25 +1,49 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.error.RetryAgainException;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import proglog.CorruptLogException;
 
-/// The files of a snapshot, as one follower fetches them. For many threads.
+/// The files of a snapshot, as one follower fetches them, a piece at a time. For many threads.
+///
+/// A store is checked before its first piece, and ends where the snapshot does: see
+/// [SnapshotStore]. The follower gives up a piece after ten seconds, so pieces have a size that the
+/// link has carried in about a second.
 final class SnapshotTransfer extends SnapshotFileReader {
 
     /// A follower that has asked for nothing for so long stands still.
     private static final long STILL_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private final Path folder;
-    private volatile long askedNanos = System.nanoTime(); // written by any thread
+    private static final long PIECE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MIN_PIECE_BYTES = 16 * 1024;
+    private static final int MAX_PIECE_BYTES = 1024 * 1024;
 
-    SnapshotTransfer(Path folder, LocalSnapshotMetaTable table) {
+    private final Path folder;
+    private final Consumer<CorruptLogException> onDamage;
+    private final ReentrantLock reading = new ReentrantLock();
+    private volatile long askedNanos = System.nanoTime(); // written under reading
+    private String current = ""; // the file of the last piece; guarded by reading
+    private long currentBytes; // guarded by reading
+    private int pieceBytes = MIN_PIECE_BYTES; // guarded by reading
+
+    /// @param onDamage is told if a store is damaged
+    SnapshotTransfer(
+            Path folder, LocalSnapshotMetaTable table, Consumer<CorruptLogException> onDamage) {
         super(folder.toString(), null);
         this.folder = folder;
+        this.onDamage = onDamage;
         setMetaTable(table);
     }
 
@@ -34,7 +58,51 @@ final class SnapshotTransfer extends SnapshotFileReader {
     @Override
     public int readFile(ByteBufferCollector piece, String name, long position, long maxBytes)
             throws IOException, RetryAgainException {
-        askedNanos = System.nanoTime();
-        return super.readFile(piece, name, position, maxBytes);
+        if (name.equals(Snapshot.JRAFT_SNAPSHOT_META_FILE)) {
+            return super.readFile(piece, name, position, maxBytes);
+        }
+        if (getMetaTable().getFileMeta(name) == null) {
+            throw new FileNotFoundException(name + " is no file of the snapshot");
+        }
+        reading.lock();
+        try {
+            boolean wasQuick = System.nanoTime() - askedNanos < PIECE_NANOS;
+            int bytes = wasQuick ? 2 * pieceBytes : pieceBytes / 2;
+            pieceBytes = Math.clamp(bytes, MIN_PIECE_BYTES, MAX_PIECE_BYTES);
+            long left = Math.max(0, size(name) - position);
+            int count = (int) Math.min(left, Math.min(maxBytes, pieceBytes));
+            piece.setBuffer(ByteBuffer.wrap(read(name, position, count)).position(count));
+            return count == left ? EOF : count;
+        } finally {
+            askedNanos = System.nanoTime();
+            reading.unlock();
+        }
+    }
+
+    private long size(String name) throws IOException {
+        if (!name.equals(current)) {
+            Path file = folder.resolve(name);
+            long index = getMetaTable().getMeta().getLastIncludedIndex();
+            try {
+                currentBytes =
+                        StoreName.isOne(name)
+                                ? new SnapshotStore(file, index).neededBytes()
+                                : Files.size(file);
+            } catch (CorruptLogException damage) {
+                onDamage.accept(damage);
+                throw new IOException(damage.getMessage(), damage);
+            }
+            current = name;
+        }
+        return currentBytes;
+    }
+
+    private byte[] read(String name, long position, int count) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(folder.resolve(name).toFile(), "r")) {
+            byte[] bytes = new byte[count];
+            file.seek(position);
+            file.readFully(bytes);
+            return bytes;
+        }
     }
 }

@@ -51,6 +51,7 @@ final class StagedLog {
             ready = Optional.empty();
             Path target = files.beginStaging();
             try {
+                SnapshotStore.cutLast(source, names, index);
                 for (String name : names) {
                     Files.createLink(target.resolve(name), source.resolve(name));
                     sync(target.resolve(name));

@@ -66,7 +66,8 @@ final class ExpiryTest {
                             public void unlinkBefore(long index) throws IOException {
                                 new SnapshotLinks(
                                                 Files.createDirectories(
-                                                        directory.resolve("snapshots")))
+                                                        directory.resolve("snapshots")),
+                                                _ -> {})
                                         .unlinkBefore(index);
                             }
                         },
