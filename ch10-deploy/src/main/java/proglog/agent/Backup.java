@@ -3,52 +3,66 @@ package proglog.agent;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.Locale;
-import proglog.agent.v1.AgentGrpc;
-import proglog.agent.v1.BackupRequest;
+import proglog.CommitLogException;
 import proglog.agent.v1.BackupResponse;
+import proglog.consensus.jraft.SnapshotCheck;
 
-/// Writes a backup of a running cluster to a file.
+/// Writes a backup of a running cluster, and checks one. Every entry is checked as it arrives, so a
+/// backup that was written can be restored.
 public final class Backup {
 
     private Backup() {}
 
     /// Requests a backup from the node behind `channel` and writes it to `file`. The file gets its
-    /// name once it is complete and synced. Returns a one-line summary.
+    /// name once it is complete, checked and synced. Returns a one-line summary.
     public static String write(Channel channel, Path file) throws IOException {
         try (BackupWriter writer = BackupWriter.create(file)) {
-            Iterator<BackupResponse> parts =
-                    AgentGrpc.newBlockingStub(channel).backup(BackupRequest.getDefaultInstance());
-            while (parts.hasNext()) {
-                BackupResponse part = parts.next();
-                switch (part.getPartCase()) {
-                    case FILE ->
-                            writer.beginFile(part.getFile().getName(), part.getFile().getSize());
-                    case CONTENT -> writer.write(part.getContent().asReadOnlyByteBuffer());
-                    case END -> {
-                        return text(file, writer.complete(part.getEnd().getFiles()));
-                    }
-                    case PART_NOT_SET -> {} // sent by a newer version
-                }
-            }
-            throw new IOException("the node ended the backup before it was complete");
-        } catch (StatusRuntimeException failure) {
-            String said = failure.getStatus().getDescription();
-            throw new IOException(
-                    "no backup: "
-                            + (said == null
-                                    ? failure.getStatus()
-                                            .getCode()
-                                            .toString()
-                                            .toLowerCase(Locale.ROOT)
-                                    : said),
-                    failure);
+            return text(file.toString(), receive(channel, writer));
         }
     }
 
-    private static String text(Path file, BackupFile.Content content) {
-        return "wrote %s: %s files, %s bytes".formatted(file, content.files(), content.bytes());
+    /// The same to a stream, which stays open. After a failure the stream lacks the end of a
+    /// backup, so nothing accepts it.
+    public static String write(Channel channel, OutputStream target) throws IOException {
+        try (BackupWriter writer = BackupWriter.to(target)) {
+            return text("the backup", receive(channel, writer));
+        }
+    }
+
+    /// Reads all of `file`, and fails unless it can be restored. Returns a one-line summary.
+    public static String verify(Path file) throws IOException {
+        return "%s can be restored: it has the records %s"
+                .formatted(file, new BackupFile(file).records());
+    }
+
+    private static BackupFile.Content receive(Channel channel, BackupWriter writer)
+            throws IOException {
+        SnapshotCheck check = new SnapshotCheck();
+        try (BackupParts parts = BackupParts.request(channel)) {
+            BackupResponse part = parts.next();
+            for (; !part.hasEnd(); part = parts.next()) {
+                if (!part.hasFile()) {
+                    throw new IOException("a file is longer than it was said to be");
+                }
+                String name = part.getFile().getName();
+                writer.beginFile(name, part.getFile().getSize());
+                check.read(name, part.getFile().getSize(), parts.content(writer));
+            }
+            var _ = check.finish();
+            return writer.complete(part.getEnd().getFiles());
+        } catch (CommitLogException damage) {
+            throw new IOException("no backup: " + BackupService.advice(damage), damage);
+        } catch (StatusRuntimeException failure) {
+            String said = failure.getStatus().getDescription();
+            String code = failure.getStatus().getCode().toString().toLowerCase(Locale.ROOT);
+            throw new IOException("no backup: " + (said == null ? code : said), failure);
+        }
+    }
+
+    private static String text(String target, BackupFile.Content content) {
+        return "wrote %s: %s files, %s bytes".formatted(target, content.files(), content.bytes());
     }
 }

@@ -1,11 +1,15 @@
 package proglog.agent;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
+import proglog.CorruptLogException;
 import proglog.agent.v1.AgentGrpc;
 import proglog.agent.v1.AgentGrpc.AgentImplBase;
 import proglog.agent.v1.BackupEnds;
@@ -25,13 +30,15 @@ import proglog.agent.v1.BackupResponse;
 import proglog.agent.v1.FileBegins;
 import proglog.consensus.Consensus;
 import proglog.consensus.jraft.NodeFiles;
+import proglog.consensus.jraft.SnapshotCheck;
 import proglog.security.Action;
 import proglog.storage.DurableFiles;
 
 /// Streams a backup while the node keeps serving. For many threads.
 ///
 /// It waits until the node has applied every record acknowledged so far, takes a snapshot,
-/// hard-links the snapshot's files into a temporary directory, and sends them.
+/// hard-links the snapshot's files into a temporary directory, and sends them. It checks what it
+/// sends, for an earlier client does not.
 final class BackupService extends AgentImplBase {
 
     private static final Logger logger = LoggerFactory.getLogger(BackupService.class);
@@ -79,53 +86,75 @@ final class BackupService extends AgentImplBase {
             await(consensus.barrier());
             await(consensus.snapshot());
             Path folder = Files.createTempDirectory(directory, FOLDER);
-            List<String> names;
+            int files;
             try {
-                names = new NodeFiles(directory).linkSnapshot(folder);
-                send(folder, names, responses);
+                var _ = new NodeFiles(directory).linkSnapshot(folder);
+                files = send(folder, responses);
             } finally {
                 DurableFiles.deleteDirectory(folder);
             }
             responses.send(
                     BackupResponse.newBuilder()
-                            .setEnd(BackupEnds.newBuilder().setFiles(names.size()))
+                            .setEnd(BackupEnds.newBuilder().setFiles(files))
                             .build());
             responses.complete();
+        } catch (CorruptLogException damage) {
+            logger.error("a backup has found damage: {}", damage.getMessage());
+            responses.fail(Status.DATA_LOSS.withDescription(advice(damage)));
         } catch (CommitLogException failure) {
             responses.fail(Status.UNAVAILABLE.withDescription(failure.getMessage()));
-        } catch (IOException failure) {
+        } catch (InterruptedException | InterruptedIOException ended) {
+            responses.fail(Status.UNAVAILABLE.withDescription(ended.getMessage()));
+        } catch (IOException | RuntimeException failure) {
             logger.error("a backup failed: {}", failure.toString());
             responses.fail(Status.INTERNAL.withDescription("the files cannot be read"));
-        } catch (InterruptedException | TimeoutException _) {
+        } catch (TimeoutException _) {
             responses.fail(
                     Status.UNAVAILABLE.withDescription("no snapshot could be taken in time"));
         }
     }
 
-    private static void send(
-            Path folder, List<String> names, FlowControlledResponses<BackupResponse> responses)
+    /// What to tell a user whose backup has failed its check.
+    static String advice(CommitLogException damage) {
+        return "the node's files are damaged (%s): take the backup from another node"
+                .formatted(damage.getMessage());
+    }
+
+    /// Sends the files in `folder`, and returns their number.
+    private static int send(Path folder, FlowControlledResponses<BackupResponse> responses)
             throws IOException, InterruptedException {
-        for (String name : names) {
-            // Appends made since then belong to the next backup.
-            long size = Files.size(folder.resolve(name));
+        SnapshotCheck check = new SnapshotCheck();
+        Map<String, Long> sizes = NodeFiles.sizesToCopy(folder);
+        for (Map.Entry<String, Long> sized : sizes.entrySet()) {
+            String name = sized.getKey();
+            long size = sized.getValue();
             responses.send(
                     BackupResponse.newBuilder()
                             .setFile(FileBegins.newBuilder().setName(name).setSize(size))
                             .build());
-            try (InputStream file = Files.newInputStream(folder.resolve(name))) {
-                for (long left = size; left > 0; ) {
-                    byte[] chunk = file.readNBytes((int) Math.min(left, CHUNK_BYTES));
-                    if (chunk.length == 0) { // the log has cut off the zeros after its records
-                        chunk = new byte[(int) Math.min(left, CHUNK_BYTES)];
-                    }
-                    left -= chunk.length;
-                    responses.send(
-                            BackupResponse.newBuilder()
-                                    .setContent(UnsafeByteOperations.unsafeWrap(chunk))
-                                    .build());
-                }
+            try (FileChannel file = FileChannel.open(folder.resolve(name))) {
+                check.read(name, size, new ChunkStream(() -> sendChunk(file, size, responses)));
             }
         }
+        var _ = check.finish();
+        return sizes.size();
+    }
+
+    /// Sends the next bytes of `file` before the position `end`, and returns them.
+    private static ByteBuffer sendChunk(
+            FileChannel file, long end, FlowControlledResponses<BackupResponse> responses)
+            throws IOException {
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(end - file.position(), CHUNK_BYTES));
+        if (file.read(chunk) <= 0) {
+            throw new EOFException("a file has become shorter");
+        }
+        ByteString content = UnsafeByteOperations.unsafeWrap(chunk.array(), 0, chunk.position());
+        try {
+            responses.send(BackupResponse.newBuilder().setContent(content).build());
+        } catch (InterruptedException ended) {
+            throw new InterruptedIOException(ended.getMessage());
+        }
+        return chunk.flip();
     }
 
     private static void await(CompletableFuture<?> step)

@@ -5,63 +5,47 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import proglog.storage.DurableFiles;
 
-/// Writes a [BackupFile] under a temporary name, and renames it once it is complete and synced. For
-/// one thread only.
+/// Writes a [BackupFile] to a stream, or to a file that gets its name once it is complete and
+/// synced. For one thread only.
 final class BackupWriter implements AutoCloseable {
 
-    private final Path target;
-    private final Path partialFile;
+    private final Optional<PartialFile> file;
+    private final OutputStream target;
     private final CRC32C checksum = new CRC32C();
     private final DataOutputStream out;
     private int files;
     private long bytes;
     private long remaining; // of the current file
-    private boolean isComplete;
 
-    private BackupWriter(Path target, Path partialFile, OutputStream plain) {
+    private BackupWriter(Optional<PartialFile> file, OutputStream target) {
+        this.file = file;
         this.target = target;
-        this.partialFile = partialFile;
-        this.out = new DataOutputStream(new CheckedOutputStream(plain, checksum));
+        this.out =
+                new DataOutputStream(
+                        new CheckedOutputStream(new BufferedOutputStream(target), checksum));
     }
 
     /// Starts writing `target`, which must not exist. Only its owner may read it, as with the log.
     static BackupWriter create(Path target) throws IOException {
-        if (Files.exists(target)) {
-            throw new FileAlreadyExistsException(target.toString(), null, "it exists already");
-        }
-        Path partialFile = target.resolveSibling(target.getFileName() + ".part");
-        Files.deleteIfExists(partialFile);
-        boolean posix = target.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] ownerOnly =
-                posix
-                        ? new FileAttribute<?>[] {
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rw-------"))
-                        }
-                        : new FileAttribute<?>[0];
-        SeekableByteChannel channel =
-                Files.newByteChannel(
-                        partialFile,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        ownerOnly);
-        OutputStream plain = new BufferedOutputStream(Channels.newOutputStream(channel));
-        BackupWriter writer = new BackupWriter(target, partialFile, plain);
-        writer.out.writeInt(BackupFile.MAGIC);
-        writer.out.writeInt(BackupFile.VERSION);
-        return writer;
+        PartialFile file = PartialFile.create(target);
+        return new BackupWriter(Optional.of(file), Files.newOutputStream(file.path())).begin();
+    }
+
+    /// Starts writing to `target`, which the caller closes.
+    static BackupWriter to(OutputStream target) throws IOException {
+        return new BackupWriter(Optional.empty(), target).begin();
+    }
+
+    private BackupWriter begin() throws IOException {
+        out.writeInt(BackupFile.MAGIC);
+        out.writeInt(BackupFile.VERSION);
+        return this;
     }
 
     /// Starts the next file, of `size` bytes.
@@ -96,10 +80,11 @@ final class BackupWriter implements AutoCloseable {
         out.writeByte(BackupFile.END);
         out.writeInt(files);
         out.writeLong(checksum.getValue());
-        out.close();
-        DurableFiles.sync(partialFile);
-        DurableFiles.rename(partialFile, target);
-        isComplete = true;
+        out.flush();
+        if (file.isPresent()) {
+            target.close();
+            file.get().publish();
+        }
         return new BackupFile.Content(files, bytes);
     }
 
@@ -112,9 +97,9 @@ final class BackupWriter implements AutoCloseable {
     /// Deletes an incomplete backup.
     @Override
     public void close() throws IOException {
-        if (!isComplete) {
-            try (out) {
-                Files.deleteIfExists(partialFile);
+        if (file.isPresent()) {
+            try (PartialFile _ = file.get()) {
+                target.close();
             }
         }
     }

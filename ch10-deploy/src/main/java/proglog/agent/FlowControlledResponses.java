@@ -2,12 +2,15 @@ package proglog.agent;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Sends responses only as fast as the client reads them, so a slow client costs no memory. For one
 /// sending thread; gRPC's callbacks may run on others.
 final class FlowControlledResponses<R> {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final ServerCallStreamObserver<R> responses;
     private final ReentrantLock lock = new ReentrantLock();
@@ -35,12 +38,18 @@ final class FlowControlledResponses<R> {
     }
 
     /// Waits until the client is ready, then sends. Throws [InterruptedException] if the client has
-    /// cancelled.
+    /// cancelled, or has read nothing for minutes.
     void send(R response) throws InterruptedException {
         lock.lockInterruptibly();
         try {
+            long left = PATIENCE.toNanos();
             while (!responses.isReady() && !responses.isCancelled()) {
-                changed.await();
+                if (left <= 0) {
+                    throw new InterruptedException(
+                            "the client has read nothing for %s minutes"
+                                    .formatted(PATIENCE.toMinutes()));
+                }
+                left = changed.awaitNanos(left);
             }
         } finally {
             lock.unlock();

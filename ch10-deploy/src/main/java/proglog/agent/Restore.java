@@ -18,7 +18,7 @@ public record Restore(AgentConfig config) {
         requireJRaft();
         new DataDirectory(config.data()).prepare();
         BackupFile file = new BackupFile(backup);
-        var _ = file.verify();
+        var _ = file.records();
         NodeFiles files = new NodeFiles(config.data());
         file.unpack(files.beginRestore());
         Held held = files.finishRestore(config.node().consensus(), config.node().clusterId());

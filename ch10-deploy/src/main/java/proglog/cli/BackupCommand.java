@@ -1,42 +1,61 @@
 package proglog.cli;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 import proglog.agent.Backup;
+import proglog.grpc.Terminal;
 
-/// `proglog backup`: saves the contents of a running cluster to a file.
+/// `proglog backup`: saves the contents of a running cluster to a file, or checks such a file.
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
         description = {
             "Writes all acknowledged records and the rest of the cluster's state, such as known"
                 + " producers and saved positions, to one file with a checksum. The cluster keeps"
-                + " running. The file appears under its name once it is complete; only its owner"
-                + " can read it."
+                + " running. Every entry is checked, so a backup that succeeds can be restored. The"
+                + " file appears under its name once it is complete; only its owner can read it."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "1:no backup: server unreachable or without a majority, not permitted, file exists,"
-                    + " disk full",
+            "1:no backup: server unreachable or without a majority, not permitted, node's files"
+                    + " damaged, file exists, disk full; with --verify: it cannot be restored",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  proglog backup --to monday.backup",
-            "  proglog backup --certs certs --addr 127.0.0.1:8400 --to monday.backup"
+            "  proglog backup --certs certs --addr 127.0.0.1:8400 --to monday.backup",
+            "  proglog backup --to - | gzip > monday.backup.gz",
+            "  proglog backup --verify monday.backup"
         })
 public final class BackupCommand extends ClientCommand {
 
+    private final CommandContext context;
+
+    @Spec private CommandSpec command = CommandSpec.create();
+
     @Option(
             names = "--to",
-            required = true,
             paramLabel = "<file>",
-            description = "The file to create; it must not exist.")
-    private Path file = Path.of("");
+            description = "The file to create; it must not exist. '-' is standard output.")
+    private Optional<Path> target = Optional.empty();
+
+    @Option(
+            names = "--verify",
+            paramLabel = "<file>",
+            description =
+                    "Instead of writing a backup, read all of this one and say whether it can be"
+                            + " restored. Needs no cluster.")
+    private Optional<Path> checked = Optional.empty();
 
     /// For this process's environment.
     public BackupCommand() {
@@ -45,6 +64,7 @@ public final class BackupCommand extends ClientCommand {
 
     BackupCommand(CommandContext context) {
         super(context);
+        this.context = context;
     }
 
     /// The command, for use alone or as a subcommand of `proglog`.
@@ -54,9 +74,36 @@ public final class BackupCommand extends ClientCommand {
     }
 
     @Override
+    public Integer call() throws IOException {
+        if (target.isPresent() == checked.isPresent()) {
+            throw usage("give either --to <file> or --verify <file>");
+        }
+        if (isToOutput() && Terminal.isTerminal(1)) {
+            throw usage("a backup is not text: send standard output to a file or a pipe");
+        }
+        return checked.isPresent() ? print(out(), Backup.verify(checked.get())) : super.call();
+    }
+
+    private ParameterException usage(String reason) {
+        return new ParameterException(command.commandLine(), reason);
+    }
+
+    private boolean isToOutput() {
+        return target.equals(Optional.of(Path.of("-")));
+    }
+
+    @Override
     int run(ClusterConnection cluster) throws IOException {
-        out().println(Backup.write(channel(cluster), file));
-        out().flush();
+        if (isToOutput()) {
+            String summary = Backup.write(channel(cluster), context.terminal().out());
+            return print(command.commandLine().getErr(), summary);
+        }
+        return print(out(), Backup.write(channel(cluster), target.orElseThrow()));
+    }
+
+    private static int print(PrintWriter reader, String summary) {
+        reader.println(summary);
+        reader.flush();
         return ExitCode.OK;
     }
 }

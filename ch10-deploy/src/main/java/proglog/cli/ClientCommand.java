@@ -23,7 +23,7 @@ abstract class ClientCommand implements Callable<Integer> {
     abstract int run(ClusterConnection cluster) throws IOException;
 
     @Override
-    public final Integer call() throws IOException {
+    public Integer call() throws IOException {
         try (ClusterConnection cluster = server.target().connect()) {
             return run(cluster);
         }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,6 +99,23 @@ final class BackupTest {
     }
 
     @Test
+    void failsAndNamesTheDamageOfANode() throws IOException {
+        Agent agent = agents.start("a");
+        append(agent, 3);
+        Path store = agents.config("a").data().resolve("log/00000000000000000001.store");
+        try (RandomAccessFile open = new RandomAccessFile(store.toFile(), "rw")) {
+            open.seek(
+                    new String(Files.readAllBytes(store), StandardCharsets.ISO_8859_1)
+                            .indexOf("record 1"));
+            open.write('R');
+        }
+
+        assertThatThrownBy(() -> backUp(agent, "root"))
+                .hasMessageContainingAll("are damaged", "00000000000000000001.store, position");
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
     void leavesNothingBehindInTheNode() throws IOException {
         Agent agent = agents.start("a");
         append(agent, 1);
@@ -118,7 +137,7 @@ final class BackupTest {
         assertThatThrownBy(() -> backUp(agent, "nobody"))
                 .hasMessage("no backup: nobody is not permitted to consume from *");
         assertThat(file).doesNotExist();
-        assertThat(folder.resolve("x.backup.part")).doesNotExist();
+        assertThat(folder).isDirectoryNotContaining("glob:**.part");
     }
 
     @Test

@@ -36,4 +36,19 @@ final class EarlierVersionsTest {
             }
         }
     }
+
+    /// Of commit 9ac89fc7, over a link that stalled while records were appended.
+    @Test
+    @Tag("seconds")
+    void restoresABackupWithAHoleAfterItsLastEntry(@TempDir Path folder) throws IOException {
+        Unzipped.into(folder, EarlierVersionsTest.class, "backup-with-hole-9ac89fc7.zip");
+
+        try (TestAgents agents = TestAgents.in(folder)) {
+            new Restore(agents.config("a")).from(folder.resolve("hole.backup"));
+            Agent agent = agents.start("a");
+
+            agents.awaitAll(1050);
+            assertThat(agent.log().read(1049).value().toUtf8()).isEqualTo("x".repeat(1000));
+        }
+    }
 }

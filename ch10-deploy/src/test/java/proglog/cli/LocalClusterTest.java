@@ -66,6 +66,11 @@ final class LocalClusterTest {
             appendsNothingAfterARefusedLine(cli);
             assertThat(cli.run("backup", "--to", folder.resolve("backup").toString()).printed())
                     .startsWith("wrote ");
+            Path piped = folder.resolve("piped");
+            Files.writeString(
+                    piped, cli.run("backup", "--to", "-").records(), StandardCharsets.ISO_8859_1);
+            assertThat(cli.run("backup", "--verify", piped.toString()).printed())
+                    .contains("can be restored");
 
             assertThat(cli.run("status")).extracting(TestCli.Result::exitCode).isEqualTo(1);
             assertThat(cli.run("start", killed.name()).exitCode()).isZero();

@@ -1,0 +1,88 @@
+package proglog.agent;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import proglog.agent.v1.AgentGrpc;
+import proglog.agent.v1.BackupRequest;
+import proglog.agent.v1.BackupResponse;
+
+/// The parts of a backup, as a node sends them. A slow node may take any time, but not a silent
+/// one. For one thread only.
+final class BackupParts implements AutoCloseable {
+
+    private static final Duration SILENCE = Duration.ofMinutes(5);
+
+    private final Context.CancellableContext call;
+    private final Iterator<BackupResponse> parts;
+
+    private BackupParts(Context.CancellableContext call, Iterator<BackupResponse> parts) {
+        this.call = call;
+        this.parts = parts;
+    }
+
+    /// Asks the node behind `channel` for a backup. Closing ends the call.
+    static BackupParts request(Channel channel) {
+        Context.CancellableContext call = Context.current().withCancellation();
+        Context outer = call.attach();
+        try {
+            return new BackupParts(
+                    call,
+                    AgentGrpc.newBlockingStub(channel).backup(BackupRequest.getDefaultInstance()));
+        } finally {
+            call.detach(outer);
+        }
+    }
+
+    /// The next part of a kind that this version knows.
+    BackupResponse next() throws IOException {
+        CompletableFuture<Boolean> isSilent = new CompletableFuture<>();
+        var _ =
+                isSilent.completeOnTimeout(true, SILENCE.toSeconds(), TimeUnit.SECONDS)
+                        .thenApply(silent -> silent && call.cancel(null));
+        try {
+            while (parts.hasNext()) {
+                BackupResponse part = parts.next();
+                if (part.getPartCase() != BackupResponse.PartCase.PART_NOT_SET) {
+                    return part;
+                }
+            }
+            throw new IOException("the node ended the backup before it was complete");
+        } catch (StatusRuntimeException failure) {
+            if (isSilent.isDone()) {
+                throw new IOException(
+                        "no backup: the node has sent nothing for %s minutes"
+                                .formatted(SILENCE.toMinutes()),
+                        failure);
+            }
+            throw failure;
+        } finally {
+            isSilent.complete(false);
+        }
+    }
+
+    /// The content of the file that has just begun. What is read is also written to `copy`.
+    InputStream content(BackupWriter copy) {
+        return new ChunkStream(() -> {
+            BackupResponse part = next();
+            if (!part.hasContent()) {
+                throw new IOException("a file is shorter than it was said to be");
+            }
+            ByteString chunk = part.getContent();
+            copy.write(chunk.asReadOnlyByteBuffer());
+            return chunk.asReadOnlyByteBuffer();
+        });
+    }
+
+    @Override
+    public void close() {
+        call.close();
+    }
+}

@@ -1,0 +1,140 @@
+package proglog.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Unzipped;
+import proglog.agent.v1.AgentGrpc;
+import proglog.agent.v1.BackupEnds;
+import proglog.agent.v1.BackupRequest;
+import proglog.agent.v1.BackupResponse;
+import proglog.agent.v1.FileBegins;
+
+/// A backup is checked as it is written, also if the node checks nothing. The files are those that
+/// a node of commit 9ac89fc7 sent under load: their store has a hole after the snapshot's entry.
+final class CheckedBackupTest {
+
+    private static final String STORE = "00000000000000000001.store";
+
+    private final Path folder;
+    private final Path file;
+    private final Map<String, byte[]> sent = new TreeMap<>(); // the state comes last
+    private final Server node;
+    private final ManagedChannel channel;
+
+    CheckedBackupTest(@TempDir Path root) throws IOException {
+        this.folder = Files.createDirectory(root.resolve("backups"));
+        this.file = folder.resolve("x.backup");
+        Unzipped.into(root, CheckedBackupTest.class, "backup-with-hole-9ac89fc7.zip");
+        Path unpacked = Files.createDirectory(root.resolve("files"));
+        new BackupFile(root.resolve("hole.backup")).unpack(unpacked);
+        try (Stream<Path> files = Files.list(unpacked)) {
+            for (Path one : files.toList()) {
+                sent.put(String.valueOf(one.getFileName()), Files.readAllBytes(one));
+            }
+        }
+        var here = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
+        this.node = NettyServerBuilder.forAddress(here).addService(new OldNode()).build().start();
+        this.channel =
+                Grpc.newChannelBuilder(
+                                "127.0.0.1:" + node.getPort(), InsecureChannelCredentials.create())
+                        .build();
+    }
+
+    @AfterEach
+    void stop() {
+        channel.shutdownNow();
+        node.shutdownNow();
+    }
+
+    @Test
+    void aHoleAfterTheSnapshotsEntryDoesNoHarm() throws IOException {
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+
+        Backup.write(channel, file);
+        Backup.write(channel, stream);
+
+        assertThat(Backup.verify(file))
+                .endsWith("can be restored: it has the records [0, 1050)");
+        assertThat(file).hasBinaryContent(stream.toByteArray());
+    }
+
+    @Test
+    void damageFailsTheBackupAndLeavesNothingThatLooksWhole() throws IOException {
+        sent.getOrDefault(STORE, new byte[0])[3000] ^= 1;
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+
+        assertThatThrownBy(() -> Backup.write(channel, file))
+                .hasMessageStartingWith("no backup: the node's files are damaged (" + STORE)
+                .hasMessageEndingWith("take the backup from another node");
+        assertThatThrownBy(() -> Backup.write(channel, stream)).isInstanceOf(IOException.class);
+
+        assertThat(folder).isEmptyDirectory();
+        Files.write(file, stream.toByteArray());
+        assertThatThrownBy(() -> Backup.verify(file))
+                .hasMessage("%s is damaged or not complete", file);
+    }
+
+    @Test
+    void damageUnderAValidChecksumIsFoundLater() throws IOException {
+        sent.getOrDefault(STORE, new byte[0])[3000] ^= 1;
+        try (BackupWriter writer = BackupWriter.create(file)) {
+            for (Map.Entry<String, byte[]> one : sent.entrySet()) {
+                writer.beginFile(one.getKey(), one.getValue().length);
+                writer.write(ByteBuffer.wrap(one.getValue()));
+            }
+            writer.complete(sent.size());
+        }
+
+        assertThatThrownBy(() -> Backup.verify(file))
+                .hasMessageStartingWith("%s cannot be restored: %s, position ", file, STORE);
+    }
+
+    @Test
+    void ofTwoBackupsToOneFileTheFirstThatEndsStays() throws IOException {
+        try (BackupWriter slow = BackupWriter.create(file)) {
+            Backup.write(channel, file);
+
+            assertThatThrownBy(() -> slow.complete(0)).hasMessage("%s: it exists already", file);
+        }
+
+        assertThat(Backup.verify(file)).contains("can be restored");
+        assertThat(folder).isDirectoryNotContaining("glob:**.part");
+    }
+
+    private final class OldNode extends AgentGrpc.AgentImplBase {
+
+        @Override
+        public void backup(BackupRequest request, StreamObserver<BackupResponse> parts) {
+            sent.forEach((name, bytes) -> {
+                var begins = FileBegins.newBuilder().setName(name).setSize(bytes.length);
+                parts.onNext(BackupResponse.newBuilder().setFile(begins).build());
+                ByteString content = ByteString.copyFrom(bytes);
+                parts.onNext(BackupResponse.newBuilder().setContent(content).build());
+            });
+            var ends = BackupEnds.newBuilder().setFiles(sent.size());
+            parts.onNext(BackupResponse.newBuilder().setEnd(ends).build());
+            parts.onCompleted();
+        }
+    }
+}
