@@ -23,7 +23,7 @@ final class VerificationInUseTest {
 
     @TempDir private Path folder;
 
-    private record Change(String name, Consumer<SegmentedLog> action) {
+    record Change(String name, Consumer<SegmentedLog> action) {
 
         @Override
         public String toString() {

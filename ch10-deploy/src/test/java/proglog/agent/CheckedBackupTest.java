@@ -74,8 +74,7 @@ final class CheckedBackupTest {
         Backup.write(channel, file);
         Backup.write(channel, stream);
 
-        assertThat(Backup.verify(file))
-                .endsWith("can be restored: it has the records [0, 1050)");
+        assertThat(Backup.verify(file)).endsWith("can be restored: it has the records [0, 1050)");
         assertThat(file).hasBinaryContent(stream.toByteArray());
     }
 

@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -173,7 +174,8 @@ final class SnapshotCopyTest {
         for (int read = 0; read != SnapshotTransfer.EOF; ) {
             ByteBufferCollector piece = ByteBufferCollector.allocate(0);
             read = transfer.readFile(piece, name, got.size(), 4096);
-            got.write(piece.getBuffer().array(), 0, piece.getBuffer().position());
+            ByteBuffer bytes = piece.getBuffer();
+            got.write(bytes.array(), bytes.arrayOffset(), bytes.position());
         }
         return got.toByteArray();
     }
