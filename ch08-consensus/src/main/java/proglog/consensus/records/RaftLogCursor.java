@@ -2,6 +2,7 @@ package proglog.consensus.records;
 
 import java.time.Instant;
 import java.util.Optional;
+import proglog.CorruptLogException;
 import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
@@ -39,17 +40,30 @@ final class RaftLogCursor implements LogCursor {
     // ones become readable, so after a change the cursor reads them again.
     private BatchCommand.Values more() {
         try {
-            if (entries.isEmpty() || epoch != log.epoch()) {
-                reopen();
-            }
-            StoredEntry entry = entries.orElseThrow().next();
-            while (entry.firstOffset() + entry.records() <= offset) {
-                entry = entries.orElseThrow().next();
-            }
-            return begin(PlacedBatch.holding(offset, entry));
+            return begin(PlacedBatch.holding(offset, nextEntry()));
         } catch (OffsetOutOfRangeException _) { // the index: retention has deleted it meanwhile
             throw new OffsetOutOfRangeException(offset, records.offsets());
         }
+    }
+
+    private StoredEntry nextEntry() {
+        if (entries.isPresent() && epoch == log.epoch()) {
+            try {
+                return readOn();
+            } catch (CorruptLogException _) {
+                // The damaged entry may be one without records, which a search passes over.
+            }
+        }
+        reopen();
+        return readOn();
+    }
+
+    private StoredEntry readOn() {
+        StoredEntry entry = entries.orElseThrow().next();
+        while (entry.firstOffset() + entry.records() <= offset) {
+            entry = entries.orElseThrow().next();
+        }
+        return entry;
     }
 
     private void reopen() {

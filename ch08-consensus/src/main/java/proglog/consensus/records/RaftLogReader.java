@@ -13,7 +13,6 @@ import proglog.consensus.BatchCommand;
 import proglog.consensus.CommandLog;
 import proglog.consensus.Consensus;
 import proglog.consensus.ReadableOffsets;
-import proglog.consensus.StoredEntry;
 import proglog.storage.SegmentInfo;
 
 /// Reads records from the engine's log, so that they are stored once. For many threads.
@@ -38,7 +37,7 @@ public final class RaftLogReader implements AppliedRecords {
     }
 
     private long stored() {
-        return commands.map(CommandLog::nextOffset).orElse(0L);
+        return commands.map(CommandLog::committedOffset).orElse(0L);
     }
 
     private CommandLog commands() {
@@ -116,7 +115,7 @@ public final class RaftLogReader implements AppliedRecords {
     private void refreshFirst(CommandLog log) {
         long epoch = log.epoch();
         long index = log.firstIndex();
-        entry(log, index).ifPresent(entry -> first = new First(epoch, index, entry.firstOffset()));
+        offsetOf(log, index).ifPresent(offset -> first = new First(epoch, index, offset));
     }
 
     @Override
@@ -128,20 +127,20 @@ public final class RaftLogReader implements AppliedRecords {
     // Meanwhile, Raft may truncate the end of the log, and retention its beginning. The caller
     // limits the result to the readable range.
     private static long offsetAt(CommandLog log, Instant time) {
-        Optional<StoredEntry> found = Optional.empty();
+        Optional<Long> found = Optional.empty();
         while (found.isEmpty()) {
             long index = log.indexAt(nanos(time));
             if (index >= log.nextIndex()) {
                 return Long.MAX_VALUE;
             }
-            found = entry(log, index);
+            found = offsetOf(log, index);
         }
-        return found.get().firstOffset();
+        return found.get();
     }
 
-    private static Optional<StoredEntry> entry(CommandLog log, long index) {
+    private static Optional<Long> offsetOf(CommandLog log, long index) {
         try {
-            return Optional.of(log.read(index));
+            return Optional.of(log.firstOffset(index));
         } catch (OffsetOutOfRangeException _) { // the index: the log has changed meanwhile
             return Optional.empty();
         }

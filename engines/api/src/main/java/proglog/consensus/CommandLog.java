@@ -5,7 +5,7 @@ import java.util.function.LongConsumer;
 import proglog.storage.SegmentInfo;
 
 /// The entries of an engine's log, by index. Some may not be committed: a reader stays below what
-/// has been applied. For many threads.
+/// has been applied, and below [#committedOffset]. For many threads.
 ///
 /// Each entry has the number of records in all entries before it. So a record has the same offset
 /// on every node, and is found without a second copy.
@@ -20,11 +20,24 @@ public interface CommandLog {
     /// The offset of the next record: the number of records that the log has ever had.
     long nextOffset();
 
+    /// The offset below which each applied record is on this node's disk. It may be lower than
+    /// [#nextOffset]: the disk may still have entries that Raft has replaced by the applied ones.
+    /// It may go back while the disk lags; what was below it before stays committed.
+    default long committedOffset() {
+        return nextOffset();
+    }
+
     /// The entry at `index`.
     ///
     /// Fails with [proglog.OffsetOutOfRangeException] if it is not in the log, or no more, and with
     /// [proglog.CorruptLogException] if it is damaged.
     StoredEntry read(long index);
+
+    /// The number of records before the entry at `index`. An engine may know it even if that entry
+    /// is damaged; otherwise it fails like [#read].
+    default long firstOffset(long index) {
+        return read(index).firstOffset();
+    }
 
     /// The index of the entry that has the record at `offset`, or will have it.
     long indexOf(long offset);

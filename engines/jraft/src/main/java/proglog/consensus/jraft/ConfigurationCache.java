@@ -26,14 +26,23 @@ final class ConfigurationCache {
         if (known.epoch() != epoch || known.first() != first || known.latest() != latest) {
             List<RaftEntry> found = new ArrayList<>();
             for (long index = latest; index >= first; ) {
-                RaftEntry entry = entries.apply(index);
-                // A copy: the entry shares its array with all that was read ahead.
-                found.add(RaftEntry.decode(index, Bytes.wrap(entry.value().toByteArray())));
-                index = entry.header().configuration();
+                found.add(entry(index, known.epoch() == epoch ? known.oldestFirst() : List.of()));
+                index = found.getLast().header().configuration();
             }
             known = new Cached(epoch, first, latest, List.copyOf(found.reversed()));
             cached = known;
         }
         return known.oldestFirst();
+    }
+
+    // An entry is read once: its file may be damaged later.
+    private RaftEntry entry(long index, List<RaftEntry> known) {
+        return known.stream()
+                .filter(entry -> entry.index() == index)
+                .findFirst()
+                // A copy: the entry shares its array with all that was read ahead.
+                .orElseGet(() ->
+                        RaftEntry.decode(
+                                index, Bytes.wrap(entries.apply(index).value().toByteArray())));
     }
 }

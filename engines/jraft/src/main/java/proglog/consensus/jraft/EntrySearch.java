@@ -2,16 +2,23 @@ package proglog.consensus.jraft;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import proglog.CorruptLogException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
 import proglog.storage.SegmentInfo;
 
-/// Binary search for the first entry whose header satisfies a monotonic predicate. For many
+/// Finds the entries of a [RaftLog] by offset, time or term, with a binary search. For many
 /// threads.
 ///
-/// It remembers the first header of each segment, and so reads some twenty headers in one segment,
-/// however large the log is.
+/// The search for an offset reads only headers, whose checksums are not verified: some twenty in
+/// one segment, however large the log is. Each header says where the next one begins, so damage
+/// shows. Then, and for times and terms, it reads whole entries and passes over the damaged ones.
+/// So a damaged entry hides no other.
 final class EntrySearch {
 
     private static final int MAX_STARTS = 65_536;
@@ -19,39 +26,49 @@ final class EntrySearch {
     /// The first header of a segment. It counts only in the epoch in which it was read.
     private record Start(long epoch, EntryHeader header) {}
 
-    private final LongFunction<EntryHeader> headers;
+    private final RaftLog log;
     private final Map<Long, Start> starts = new ConcurrentHashMap<>();
 
-    /// @param headers reads the header of the entry at an index
-    EntrySearch(LongFunction<EntryHeader> headers) {
-        this.headers = headers;
+    EntrySearch(RaftLog log) {
+        this.log = log;
     }
 
-    /// The lowest index in `segments` whose header is `wanted`; `next`, one past the last, if there
-    /// is none.
-    long first(List<SegmentInfo> segments, long epoch, long next, Predicate<EntryHeader> wanted) {
-        int low = 0;
-        int high = segments.size() - 1;
-        while (low < high) { // finds the last segment whose first entry is not wanted
-            int middle = (low + high + 1) >>> 1;
-            long base = segments.get(middle).offsets().first();
-            if (base >= next || wanted.test(start(base, epoch))) {
-                high = middle - 1;
-            } else {
-                low = middle;
-            }
+    /// The index of the entry that has the record at `offset`, or will have it. It may fail with
+    /// [CorruptLogException] if that entry is damaged.
+    long indexOf(long offset) {
+        return despiteRetention(() -> byHeaders(offset).orElseGet(() -> byEntries(offset)));
+    }
+
+    private Optional<Long> byHeaders(long offset) {
+        Predicate<EntryHeader> wanted = header -> header.nextOffset() > offset;
+        long epoch = log.epoch();
+        LogEnd end = log.end();
+        if (offset >= end.nextOffset()) {
+            return Optional.of(end.nextIndex());
         }
-        long from = segments.get(low).offsets().first();
-        long to = Math.min(next, segments.get(low).offsets().next());
-        while (from < to) {
-            long middle = (from + to) >>> 1;
-            if (wanted.test(headers.apply(middle))) {
-                to = middle;
-            } else {
-                from = middle + 1;
-            }
+        try {
+            OffsetRange segment = segment(wanted, epoch, end.nextIndex());
+            long index = lowest(segment.first(), segment.next(), i -> wanted.test(log.header(i)));
+            return Optional.of(index)
+                    .filter(found -> found < end.nextIndex() && has(found, offset));
+        } catch (CorruptLogException _) {
+            return Optional.empty();
         }
-        return from;
+    }
+
+    // The last segment whose first entry is not wanted.
+    private OffsetRange segment(Predicate<EntryHeader> wanted, long epoch, long next) {
+        List<SegmentInfo> segments = log.segments();
+        long after =
+                lowest(
+                        1,
+                        segments.size(),
+                        number -> {
+                            long base = segments.get((int) number).offsets().first();
+                            return base >= next || wanted.test(start(base, epoch));
+                        });
+        OffsetRange indexes = segments.get((int) after - 1).offsets();
+        return new OffsetRange(indexes.first(), Math.clamp(next, indexes.first(), indexes.next()));
     }
 
     private EntryHeader start(long base, long epoch) {
@@ -59,11 +76,125 @@ final class EntrySearch {
         if (known != null && known.epoch() == epoch) {
             return known.header();
         }
-        EntryHeader read = headers.apply(base);
+        EntryHeader read = log.header(base);
         if (starts.size() >= MAX_STARTS) { // most are of deleted segments
             starts.clear();
         }
         starts.put(base, new Start(epoch, read));
         return read;
+    }
+
+    // Whether the header at `index` has `offset`, and its neighbours agree with it.
+    private boolean has(long index, long offset) {
+        EntryHeader header = log.header(index);
+        return header.firstOffset() <= offset
+                && offset < header.nextOffset()
+                && (index == log.firstIndex()
+                        || log.header(index - 1).nextOffset() == header.firstOffset())
+                && (index + 1 >= log.nextIndex()
+                        || log.header(index + 1).firstOffset() == header.nextOffset());
+    }
+
+    private long byEntries(long offset) {
+        long index = first(header -> header.nextOffset() > offset);
+        Optional<RaftEntry> sound = soundFrom(index);
+        if (sound.isPresent() && sound.get().header().firstOffset() <= offset) {
+            return sound.get().index();
+        }
+        if (index >= log.nextIndex()) { // the log was truncated meanwhile
+            return index;
+        }
+        long first = log.entry(index).header().firstOffset(); // fails if it is the damaged one
+        throw new OffsetOutOfRangeException(offset, new OffsetRange(first, log.nextOffset()));
+    }
+
+    /// The lowest index whose header is `wanted`, as all later ones are; the next index of the log
+    /// if there is none. Damaged entries just before that one count as wanted.
+    long first(Predicate<EntryHeader> wanted) {
+        LongPredicate isWanted =
+                index -> soundFrom(index).map(RaftEntry::header).map(wanted::test).orElse(true);
+        return despiteRetention(() -> lowest(log.firstIndex(), log.nextIndex(), isWanted));
+    }
+
+    /// The end of the entries of `term`, if the log has any that are not damaged.
+    Optional<LogEnd> endOf(long term) {
+        long last = first(header -> header.term() > term) - 1;
+        return last < log.firstIndex()
+                ? Optional.empty()
+                : sound(last).map(LogEnd::after).filter(end -> end.term() == term);
+    }
+
+    /// The number of records before the entry at `index`, also if that entry is damaged. If no
+    /// other entry confirms the number, the damaged records count as deleted.
+    long firstOffset(long index) {
+        log.requireHeld(index);
+        Optional<RaftEntry> sound = soundFrom(index);
+        long after = sound.map(entry -> entry.header().firstOffset()).orElseGet(log::nextOffset);
+        if (sound.isPresent() && sound.get().index() == index) {
+            return after;
+        }
+        if (index == LogEnd.START.nextIndex()) {
+            return LogEnd.START.nextOffset();
+        }
+        return (index > log.firstIndex() ? sound(index - 1) : Optional.<RaftEntry>empty())
+                .map(before -> before.header().nextOffset())
+                .or(() -> firstOffsetIfItEndsAt(after, index))
+                .orElse(after);
+    }
+
+    private Optional<Long> firstOffsetIfItEndsAt(long nextOffset, long index) {
+        try {
+            return Optional.of(log.header(index))
+                    .filter(header -> header.nextOffset() == nextOffset)
+                    .map(EntryHeader::firstOffset);
+        } catch (CorruptLogException _) {
+            return Optional.empty();
+        }
+    }
+
+    // The first entry from `index` on that is not damaged.
+    private Optional<RaftEntry> soundFrom(long index) {
+        Optional<RaftEntry> found = Optional.empty();
+        for (long next = index; found.isEmpty() && next < log.nextIndex(); next++) {
+            found = sound(next);
+        }
+        return found;
+    }
+
+    private Optional<RaftEntry> sound(long index) {
+        try {
+            return Optional.of(log.entry(index));
+        } catch (CorruptLogException _) {
+            return Optional.empty();
+        }
+    }
+
+    // The lowest number from `from` on that is wanted; `to` if none below it is.
+    private static long lowest(long from, long to, LongPredicate wanted) {
+        long low = from;
+        long high = to;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (wanted.test(middle)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    // Searches again if retention has deleted a segment meanwhile.
+    private long despiteRetention(LongSupplier search) {
+        while (true) {
+            long first = log.firstIndex();
+            try {
+                return search.getAsLong();
+            } catch (OffsetOutOfRangeException e) {
+                if (log.firstIndex() == first) {
+                    throw e;
+                }
+            }
+        }
     }
 }

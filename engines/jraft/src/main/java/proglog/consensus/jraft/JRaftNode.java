@@ -159,6 +159,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     }
 
     @Override
+    public void applies(long index, long term) {
+        log.applies(index, term);
+    }
+
+    @Override
     public void applied() {
         if (leadership.current().isSelf()) {
             commitNotifier.committed();

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
@@ -40,6 +41,9 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
         /// This node leads, and has applied everything that earlier leaders acknowledged.
         void leads(long term);
+
+        /// The entry at `index` is committed with `term`; the state machine learns of it next.
+        void applies(long index, long term);
 
         /// This node has applied more entries.
         void applied();
@@ -78,6 +82,7 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
                             ? proposal.command()
                             : bytes(entries.getData());
             try {
+                events.applies(entries.getIndex(), entries.getTerm());
                 apply(entries.getIndex(), command, entries.done());
             } catch (RuntimeException failure) {
                 logger.error("entry {} cannot be applied", entries.getIndex(), failure);
@@ -128,11 +133,19 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+        covers(writer.getCurrentMeta());
         snapshots.save(writer, done);
+    }
+
+    private void covers(@Nullable SnapshotMeta snapshot) {
+        if (snapshot != null) {
+            events.applies(snapshot.getLastIncludedIndex(), snapshot.getLastIncludedTerm());
+        }
     }
 
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
+        covers(reader.load());
         boolean isLoaded = snapshots.load(reader);
         leadership.nodesChanged();
         return isLoaded;

@@ -11,19 +11,21 @@ import proglog.storage.SegmentedLog;
 /// The end of a log: what the header of the next entry depends on. Immutable.
 ///
 /// @param nextIndex the index of the next entry
+/// @param term the term of the last entry
 /// @param nextOffset the offset of the next record
 /// @param timeNanos when the last record was appended
 /// @param configuration the index of the latest configuration
-record LogEnd(long nextIndex, long nextOffset, long timeNanos, long configuration) {
+record LogEnd(long nextIndex, long term, long nextOffset, long timeNanos, long configuration) {
 
     /// The end of an empty log.
-    static final LogEnd START = new LogEnd(1, 0, 0, 0);
+    static final LogEnd START = new LogEnd(1, 0, 0, 0, 0);
 
     /// The end of a log whose last entry is `last`.
     static LogEnd after(RaftEntry last) {
         EntryHeader header = last.header();
         return new LogEnd(
                 last.index() + 1,
+                header.term(),
                 header.nextOffset(),
                 header.timeNanos(),
                 header.kind() == EntryKind.CONFIGURATION ? last.index() : header.configuration());

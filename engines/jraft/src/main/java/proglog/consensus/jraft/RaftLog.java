@@ -2,6 +2,7 @@ package proglog.consensus.jraft;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.Deadline;
@@ -41,7 +41,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final Retention retention;
     private final RetentionClock clock;
     private final TailCache newest = new TailCache();
-    private final EntrySearch search = new EntrySearch(this::header);
+    private final EntrySearch search = new EntrySearch(this);
+    private final CommittedPrefix committed = new CommittedPrefix(search::endOf);
     private final ConfigurationCache configurations = new ConfigurationCache(this::entry);
     private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
     private final HighWaterMark stored;
@@ -231,18 +232,45 @@ final class RaftLog implements CommandLog, AutoCloseable {
         }
     }
 
-    // The epoch changes last: a thread that reads the new epoch also reads the new end.
+    // The epoch changes after the end: a thread that reads the new epoch also reads the new end.
     private void afterChange() {
         LogEnd now = LogEnd.of(files.log());
         newest.clear(now.nextIndex());
-        moveTo(now);
+        end = now;
         epoch.incrementAndGet();
+        moveTo(now);
     }
 
-    /// Waits until the entry at `index` is on the disk, or fails with
-    /// [proglog.LogUnavailableException].
+    /// Notes that the entry at `index` is committed with `term`, and is about to be applied.
+    void applies(long index, long term) {
+        committed.applies(index, term);
+    }
+
+    /// Waits until the disk has the entry at `index`, and no other in the place of an applied one.
+    /// Fails with [proglog.LogUnavailableException] after `deadline`.
     void awaitStored(long index, Deadline deadline) throws InterruptedException {
         stored.awaitReadable(index, deadline);
+        if (!deadline.poll(Duration.ofMillis(10), () -> committedEnd().nextIndex() > index)) {
+            throw new LogUnavailableException(
+                    "the disk still has a replaced entry at index " + index);
+        }
+    }
+
+    @Override
+    public long committedOffset() {
+        return committedEnd().nextOffset();
+    }
+
+    private LogEnd committedEnd() {
+        try {
+            return committed.of(end);
+        } catch (OffsetOutOfRangeException | LogUnavailableException _) {
+            return LogEnd.START; // the next entry that is stored or applied brings another search
+        }
+    }
+
+    LogEnd end() {
+        return end;
     }
 
     @Override
@@ -325,35 +353,18 @@ final class RaftLog implements CommandLog, AutoCloseable {
     }
 
     @Override
+    public long firstOffset(long index) {
+        return search.firstOffset(index);
+    }
+
+    @Override
     public long indexOf(long offset) {
-        long first = firstIndex();
-        long index = first(header -> header.nextOffset() > offset);
-        if (index < nextIndex() && header(index).firstOffset() > offset) {
-            // The search does not verify headers. A damaged one leads it to that entry or the next.
-            var _ = entry(Math.max(first, index - 1));
-            var _ = entry(index);
-            throw new OffsetOutOfRangeException(
-                    offset, new OffsetRange(header(index).firstOffset(), nextOffset()));
-        }
-        return index;
+        return search.indexOf(offset);
     }
 
     @Override
     public long indexAt(long timeNanos) {
-        return first(header -> header.timeNanos() >= timeNanos);
-    }
-
-    private long first(Predicate<EntryHeader> wanted) {
-        while (true) {
-            List<SegmentInfo> segments = segments();
-            try {
-                return search.first(segments, epoch.get(), nextIndex(), wanted);
-            } catch (OffsetOutOfRangeException e) {
-                if (segments().getFirst().equals(segments.getFirst())) {
-                    throw e; // otherwise retention has deleted a segment, and it searches again
-                }
-            }
-        }
+        return search.first(header -> header.timeNanos() >= timeNanos);
     }
 
     @Override
