@@ -10,6 +10,9 @@ bootstrap: true
 # Only programs on this machine reach the node until it listens on an address of the network.
 bind-addr: 127.0.0.1
 
+# Without a certificate, users of this machine get only health and metrics from the admin port.
+admin-trust-local: false
+
 acl-model-file: /etc/proglog/acl/model.conf
 acl-policy-file: /etc/proglog/acl/policy.csv
 server-tls-cert-file: /etc/proglog/certs/server.pem

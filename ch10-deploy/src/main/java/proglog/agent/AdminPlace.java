@@ -10,14 +10,25 @@ import proglog.consensus.ClusterNode;
 /// @param bind the address it listens on
 /// @param isOpen whether anyone who can reach it may read health and metrics
 /// @param advertised host:port that browsers use for the console, if it differs
-public record AdminPlace(InetSocketAddress bind, boolean isOpen, Optional<String> advertised) {
+/// @param trustsLocalUsers whether requests from this machine need no certificate
+public record AdminPlace(
+        InetSocketAddress bind,
+        boolean isOpen,
+        Optional<String> advertised,
+        boolean trustsLocalUsers) {
+
+    /// A port that trusts the users of this machine.
+    public AdminPlace(InetSocketAddress bind, boolean isOpen, Optional<String> advertised) {
+        this(bind, isOpen, advertised, true);
+    }
 
     static AdminPlace of(Configuration settings, InetSocketAddress bind) {
         return new AdminPlace(
                 bind,
                 settings.isOn(Setting.ADMIN_OPEN),
                 Optional.of(settings.text(Setting.ADVERTISE_ADMIN_ADDR))
-                        .filter(address -> !address.isEmpty()));
+                        .filter(address -> !address.isEmpty()),
+                settings.isOn(Setting.ADMIN_TRUST_LOCAL));
     }
 
     /// The address, host:port, at which browsers reach the console of `self` on `port`: the

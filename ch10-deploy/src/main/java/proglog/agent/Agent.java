@@ -157,11 +157,12 @@ public final class Agent implements AutoCloseable {
     private static AdminServer admin(
             AgentConfig config, Security clients, Telemetry telemetry, Health health)
             throws IOException {
+        AdminGate gate = new AdminGate(clients.rules(), config.admin().isOpen());
         return AdminServer.start(
                         config.admin().bind(),
                         health,
                         telemetry.prometheus()::scrape,
-                        new AdminGate(clients.rules(), config.admin().isOpen()),
+                        config.admin().trustsLocalUsers() ? gate : new LocalUserGate(gate),
                         clients.tls()::acceptOperator)
                 .route("/traces", telemetry.traces());
     }

@@ -43,6 +43,11 @@ public enum Setting {
             SettingType.SWITCH,
             "false",
             "let anyone who can reach the admin port read health and metrics"),
+    ADMIN_TRUST_LOCAL(
+            SettingType.SWITCH,
+            "true",
+            "let every user of this machine read and append on the admin port without a"
+                    + " certificate"),
     PROBE_PORT(
             SettingType.ANY_PORT,
             "0",
