@@ -1186,6 +1186,11 @@
                 <excludeArtifact>checks</excludeArtifact>
                 <excludeArtifact>workbook</excludeArtifact>
                 <excludeArtifact>fuzz</excludeArtifact>
+                <excludeArtifact>torture</excludeArtifact>
+                <excludeArtifact>deploy-tests</excludeArtifact>
+                <excludeArtifact>example-graft</excludeArtifact>
+                <excludeArtifact>example-kv</excludeArtifact>
+                <excludeArtifact>example-one-value</excludeArtifact>
               </excludeArtifacts>
             </configuration>
           </plugin>

@@ -4,7 +4,7 @@ description: A distributed commit log, one copy per pod
 type: application
 version: 0.1.0
 appVersion: 0.1.0-SNAPSHOT
-kubeVersion: ">=1.24.0-0"
+kubeVersion: ">=1.27.0-0"
 keywords: [log, raft, grpc, streaming]
 home: https://github.com/proglog/proglog-java
 sources:
