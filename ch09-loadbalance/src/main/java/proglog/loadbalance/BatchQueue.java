@@ -169,6 +169,22 @@ final class BatchQueue {
         return expired;
     }
 
+    /// The process has paused.
+    void paused() {
+        inFlight.forEach(ProducerBatch::paused);
+        waiting.forEach(ProducerBatch::paused);
+    }
+
+    /// Takes out the waiting batches that must not be sent again. They were sent, so they are
+    /// first.
+    List<ProducerBatch> unrepeatable() {
+        List<ProducerBatch> found = new ArrayList<>();
+        while (!waiting.isEmpty() && waiting.getFirst().isUnrepeatable()) {
+            found.add(waiting.removeFirst());
+        }
+        return found;
+    }
+
     /// Takes out the waiting batch whose only send has this `result`, if there is one.
     List<ProducerBatch> withdraw(CompletableFuture<?> result) {
         List<ProducerBatch> found =

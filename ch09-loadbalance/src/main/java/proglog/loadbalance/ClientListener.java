@@ -5,7 +5,8 @@ import proglog.LogRecord;
 
 /// Hears what the producers and consumers of a [Proglog] do, for metrics. For many threads.
 ///
-/// Threads of the client call it, so its methods must neither block nor throw.
+/// Its methods should be quick: they hold up the results and records behind them. What they throw
+/// is logged, and changes nothing else.
 public interface ClientListener {
 
     /// The log has appended `records` of a producer together, `time` after it got the first one.

@@ -30,7 +30,7 @@ public final class Consumer implements LogCursor {
         this.name = name;
         this.committed = committed;
         this.seen = seen;
-        this.listener = listener;
+        this.listener = new GuardedListener(listener);
     }
 
     @Override

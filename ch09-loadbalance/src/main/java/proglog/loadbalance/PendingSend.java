@@ -20,7 +20,7 @@ record PendingSend<T>(
 
     static PendingSend<Long> of(Bytes value) {
         return new PendingSend<>(
-                List.of(value), bytes(value), new CompletableFuture<>(), offset -> offset);
+                List.of(value), bytes(value), new SendFuture<>(), offset -> offset);
     }
 
     static PendingSend<OffsetRange> ofAll(List<Bytes> values) {
@@ -28,7 +28,7 @@ record PendingSend<T>(
         return new PendingSend<>(
                 List.copyOf(values),
                 values.stream().mapToLong(value -> bytes(value)).sum(),
-                new CompletableFuture<>(),
+                new SendFuture<>(),
                 first -> new OffsetRange(first, first + count));
     }
 

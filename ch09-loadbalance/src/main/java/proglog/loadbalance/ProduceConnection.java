@@ -1,6 +1,11 @@
 package proglog.loadbalance;
 
+import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.MethodDescriptor;
 import java.util.Optional;
 import proglog.grpc.BatchStream;
 
@@ -19,12 +24,20 @@ final class ProduceConnection implements BatchStream.Listener {
     }
 
     void open() {
-        stream = Optional.of(BatchStream.start(channel, this));
+        stream =
+                Optional.of(
+                        BatchStream.start(
+                                ClientInterceptors.intercept(channel, new Direct()), this));
     }
 
     /// Whether it is open and would send a batch at once.
     boolean isReady() {
         return stream.filter(BatchStream::isReady).isPresent();
+    }
+
+    /// Cancels the stream, if it was opened.
+    void abandon(String reason) {
+        stream.ifPresent(open -> open.abandon(reason));
     }
 
     /// The stream; it must be open.
@@ -45,5 +58,16 @@ final class ProduceConnection implements BatchStream.Listener {
     @Override
     public void ended(RuntimeException failure) {
         buffer.ended(this, failure);
+    }
+
+    /// Handles the events on the thread that reads them. They run no code of the caller and do not
+    /// wait, so an answer changes threads only once: to the [CallbackRunner].
+    private record Direct() implements ClientInterceptor {
+
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(
+                MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withExecutor(Runnable::run));
+        }
     }
 }

@@ -2,8 +2,8 @@ package proglog.loadbalance;
 
 import io.grpc.Channel;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import proglog.Bytes;
 import proglog.Deadline;
@@ -16,7 +16,7 @@ import proglog.loadbalance.SenderLogic.Step;
 /// The values that one thread sends get offsets in the order of its sends. Each value is stored
 /// once: after a failure the producer sends the same batch with the same sequence number, and the
 /// cluster recognises a repetition. A send fails only when [ProducerConfig#deliveryTimeout] is
-/// over.
+/// over. The time for which this process is paused does not count.
 ///
 /// A send ends with one of these:
 ///
@@ -33,7 +33,7 @@ public final class Producer implements AutoCloseable {
 
     private final SendBuffer buffer;
     private final Thread sender;
-    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private volatile boolean isClosed; // only ever becomes true
 
     private Producer(SendBuffer buffer) {
         this.buffer = buffer;
@@ -63,7 +63,8 @@ public final class Producer implements AutoCloseable {
     /// Appends `value`; the future completes with its offset. Blocks while the buffer is full. A
     /// thread that is interrupted meanwhile gets a [LogUnavailableException], and nothing is sent.
     ///
-    /// Threads of the producer complete the future: a callback must not block.
+    /// One thread completes the futures and runs their callbacks, in the order of the sends. A
+    /// callback may throw, and it may wait, also for this producer: then later ones overtake it.
     public CompletableFuture<Long> send(Bytes value) {
         if (value.length() > MAX_VALUE_BYTES) {
             return CompletableFuture.failedFuture(
@@ -105,45 +106,57 @@ public final class Producer implements AutoCloseable {
         return send.result();
     }
 
-    /// Gives up the send with this `result`, if it waits alone in its batch. Returns whether it
-    /// did: then the send has failed.
-    boolean withdraw(CompletableFuture<?> result) {
+    /// Gives up the send with this `result`, if it waits alone in its batch. Returns the failure of
+    /// the send then, which says whether it was ever sent.
+    Optional<RuntimeException> withdraw(CompletableFuture<?> result) {
         return buffer.withdraw(result);
     }
 
-    /// Waits until every earlier send has its result.
+    /// Waits until every earlier send has its result, and its callbacks have run. It waits five
+    /// seconds at most for a callback that hangs, and a callback waits for no other.
     public void flush() {
-        buffer.flush();
-    }
-
-    /// Waits for the results of all sends, and takes no more. Closing again does nothing. A thread
-    /// that is interrupted meanwhile fails the sends that are left.
-    @Override
-    public void close() {
-        if (isClosed.compareAndSet(false, true)) {
-            buffer.close();
-            boolean isInterrupted = false;
-            while (sender.isAlive() && !Thread.currentThread().equals(sender)) {
-                try {
-                    sender.join();
-                } catch (InterruptedException interrupt) {
-                    isInterrupted = true;
-                    sender.interrupt();
-                }
-            }
-            try {
-                buffer.awaitResults(); // callbacks may still run on other threads
-            } catch (InterruptedException interrupt) {
-                isInterrupted = true;
-            }
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+        try {
+            buffer.awaitResults();
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            throw new LogUnavailableException("interrupted while waiting for the log", interrupt);
         }
     }
 
+    /// Takes no more sends, and waits as [#flush] does; so does every thread that closes it again.
+    /// A thread that is interrupted meanwhile fails the sends that are left.
+    @Override
+    public void close() {
+        isClosed = true;
+        buffer.close();
+        boolean isInterrupted = false;
+        while (!hasAwaitedEnd()) {
+            isInterrupted = true;
+            sender.interrupt();
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean hasAwaitedEnd() {
+        try {
+            buffer.awaitResults();
+            sender.join();
+            return true;
+        } catch (InterruptedException interrupt) {
+            return false;
+        }
+    }
+
+    /// Whether it takes no more sends.
     boolean isClosed() {
-        return isClosed.get();
+        return isClosed;
+    }
+
+    /// Whether it is closed, and every send has its result.
+    boolean hasEnded() {
+        return !sender.isAlive() && buffer.hasAllResults();
     }
 
     // The sender thread.
@@ -158,8 +171,9 @@ public final class Producer implements AutoCloseable {
         } catch (InterruptedException interrupt) {
             // close was interrupted
         } catch (RuntimeException failure) {
-            end = failure;
+            end = new LogUnavailableException("the producer has failed: " + failure, failure);
         } finally {
+            isClosed = true;
             buffer.abort(end);
         }
     }
@@ -169,7 +183,7 @@ public final class Producer implements AutoCloseable {
             case Step.Connect(var connection) -> connection.open();
             case Step.Send(var connection, var batch) -> connection.stream().send(batch.toBatch());
             case Step.Finish(var connection) -> connection.stream().finish();
-            case Step.Abandon(var connection, String reason) -> connection.stream().abandon(reason);
+            case Step.Abandon(var connection, String reason) -> connection.abandon(reason);
             case Step.Fail(var batches, RuntimeException failure) -> buffer.fail(batches, failure);
             case Step.Stop() -> {}
         }

@@ -9,6 +9,7 @@ import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
+import proglog.Producers;
 
 /// Values that are appended together, under one sequence number, and the sends that brought them.
 /// For one thread at a time.
@@ -26,10 +27,11 @@ final class ProducerBatch {
     private long bytes;
     private boolean wasSent;
     private boolean isOutcomeUnknown;
+    private boolean isUnrepeatable;
 
     /// @param number its place among all batches of the producer
     /// @param sequence the name by which the cluster recognises it when it is sent again
-    /// @param beganNanos when it was made, on the scale of `System.nanoTime()`
+    /// @param beganNanos when it was made, by the producer's clock
     /// @param timeout after which it is given up
     ProducerBatch(long number, ProducerSequence sequence, long beganNanos, Duration timeout) {
         this.number = number;
@@ -116,25 +118,39 @@ final class ProducerBatch {
         return isOutcomeUnknown;
     }
 
+    /// The process has paused, and the cluster may have forgotten the producer meanwhile. It says
+    /// so for a high sequence number only: with a low one it would store a repetition again.
+    void paused() {
+        isUnrepeatable |= wasSent && sequence.sequence() <= Producers.BATCHES;
+    }
+
+    /// Whether sending it again might store it twice.
+    boolean isUnrepeatable() {
+        return isUnrepeatable && isOutcomeUnknown;
+    }
+
     /// Completes all sends: the log has the batch from `firstOffset` on.
-    void complete(long firstOffset) {
+    CallbackRunner.Job completion(long firstOffset) {
+        long[] offsets = new long[sends.size()];
         long offset = firstOffset;
-        for (PendingSend<?> send : sends) {
-            send.complete(offset);
-            offset += send.values().size();
+        for (int i = 0; i < offsets.length; i++) {
+            offsets[i] = offset;
+            offset += sends.get(i).values().size();
         }
+        return new CallbackRunner.Job(
+                sends.size(), step -> sends.get(step).complete(offsets[step]));
     }
 
-    /// Fails all sends, because the batch was refused or has expired. Returns what they fail with.
-    RuntimeException fail(RuntimeException reason) {
-        RuntimeException failure = failure(reason);
-        sends.forEach(send -> send.fail(failure));
-        return failure;
+    /// Fails all sends with `failure`, a result of [#failure].
+    CallbackRunner.Job completion(RuntimeException failure) {
+        return new CallbackRunner.Job(sends.size(), step -> sends.get(step).fail(failure));
     }
 
-    // "Unavailable" would promise that the log does not have it. A refusal of the values holds for
-    // the earlier tries, too.
-    private RuntimeException failure(RuntimeException reason) {
+    /// What its sends fail with, when it was refused or has expired for `reason`.
+    ///
+    /// "Unavailable" would promise that the log does not have it. A refusal of the values holds for
+    /// the earlier tries, too.
+    RuntimeException failure(RuntimeException reason) {
         return isOutcomeUnknown && reason instanceof LogUnavailableException
                 ? new OutcomeUnknownException(
                         "it was sent before and may be in the log, but then: "

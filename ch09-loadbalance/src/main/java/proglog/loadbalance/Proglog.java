@@ -40,6 +40,7 @@ public final class Proglog implements AutoCloseable {
     private final CommittedOffsets committed;
     private final SeenOffsets seen = new SeenOffsets();
     private final Set<Producer> producers = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosing; // only ever becomes true
 
     private Proglog(ManagedChannel channel, RandomGenerator random, ClientListener listener) {
         this.channel = channel;
@@ -102,8 +103,11 @@ public final class Proglog implements AutoCloseable {
     /// A producer; the caller closes it.
     public Producer producer(ProducerConfig config) {
         Producer producer = Producer.start(channel, config, random, seen, listener);
-        producers.removeIf(Producer::isClosed);
+        producers.removeIf(Producer::hasEnded);
         producers.add(producer);
+        if (isClosing) {
+            producer.close();
+        }
         return producer;
     }
 
@@ -128,9 +132,11 @@ public final class Proglog implements AutoCloseable {
                 listener);
     }
 
-    /// Closes its producers, which deliver their values first; then the log and the channel.
+    /// Closes its producers, which deliver their values first; then the log and the channel. Any
+    /// thread may close it, also several at once: each returns when all sends have their results.
     @Override
     public void close() {
+        isClosing = true;
         producers.forEach(Producer::close);
         log.close();
         channel.shutdownNow();

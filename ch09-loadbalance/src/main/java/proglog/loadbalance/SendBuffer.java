@@ -1,15 +1,13 @@
 package proglog.loadbalance;
 
 import io.grpc.Channel;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import proglog.Deadline;
@@ -20,15 +18,15 @@ import proglog.LogUnavailableException;
 final class SendBuffer {
 
     private final SeenOffsets seen;
-    private final ClientListener listener;
+    private final SendResults results;
     private final long maxBytes;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition(); // the sender thread waits for it
     private final Condition progress = lock.newCondition(); // callers wait for it
-    private final Set<Thread> inCallbacks = ConcurrentHashMap.newKeySet();
+
     private final BatchQueue queue; // guarded by lock, as all below
     private final SenderLogic logic;
-    private final TreeSet<Long> unfinished = new TreeSet<>(); // batches whose futures are not done
+    private final AwakeClock clock = new AwakeClock(System::nanoTime, InstantSource.system());
     private long bufferedBytes;
     private boolean isClosed;
 
@@ -42,15 +40,11 @@ final class SendBuffer {
             SeenOffsets seen,
             ClientListener listener) {
         this.seen = seen;
-        this.listener = listener;
+        this.results = new SendResults(listener);
         this.maxBytes = config.bufferBytes();
         this.queue = new BatchQueue(config, producerIds);
         this.logic =
-                new SenderLogic(
-                        config,
-                        queue,
-                        () -> new ProduceConnection(channel, this),
-                        System.nanoTime());
+                new SenderLogic(config, queue, () -> new ProduceConnection(channel, this), now());
     }
 
     /// Takes `send` as soon as there is room for it; fails it when the buffer is closed. Throws a
@@ -64,18 +58,16 @@ final class SendBuffer {
     private boolean hasTaken(PendingSend<?> send, long bytes, Deadline deadline) {
         lock.lock();
         try {
-            awaitWhile(
-                    () -> !isClosed && bufferedBytes > 0 && bufferedBytes + bytes > maxBytes,
-                    deadline);
+            awaitRoom(bytes, deadline);
             if (isClosed) {
                 return false;
             }
             long before = queue.lastNumber();
-            queue.add(send, System.nanoTime());
+            queue.add(send, now());
             bufferedBytes += bytes;
             boolean isNewBatch = queue.lastNumber() != before;
             if (isNewBatch) {
-                unfinished.add(queue.lastNumber());
+                results.expect(queue.lastNumber());
             }
             if (isNewBatch || logic.canSend()) {
                 work.signal();
@@ -87,26 +79,17 @@ final class SendBuffer {
     }
 
     /// See [Producer#withdraw].
-    boolean withdraw(CompletableFuture<?> result) {
+    Optional<RuntimeException> withdraw(CompletableFuture<?> result) {
         List<ProducerBatch> withdrawn = change(() -> queue.withdraw(result));
-        fail(withdrawn, new LogUnavailableException("no server took it in time"));
-        return !withdrawn.isEmpty();
+        RuntimeException reason = new LogUnavailableException("no server took it in time");
+        fail(withdrawn, reason);
+        return withdrawn.stream().findAny().map(batch -> batch.failure(reason));
     }
 
-    /// Waits until every earlier send has its result.
-    void flush() {
-        lock.lock();
+    private void awaitRoom(long bytes, Deadline deadline) {
         try {
-            long last = queue.lastNumber();
-            awaitWhile(() -> !unfinished.isEmpty() && unfinished.first() <= last, Deadline.never());
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void awaitWhile(BooleanSupplier isTooEarly, Deadline deadline) {
-        try {
-            while (isTooEarly.getAsBoolean()) {
+            while (!isClosed && bufferedBytes > 0 && bufferedBytes + bytes > maxBytes) {
+                CallbackRunner.beforeWaiting();
                 if (progress.awaitNanos(deadline.remainingNanos()) <= 0) {
                     throw new LogUnavailableException("no room in the buffer before the deadline");
                 }
@@ -117,24 +100,24 @@ final class SendBuffer {
         }
     }
 
+    // A pause of this process counts for no time-out: the cluster may have been well all the time.
+    private long now() {
+        return queue.isEmpty() ? clock.afterIdling() : clock.now(queue::paused);
+    }
+
     /// Takes no more sends. The sender thread stops when every batch has its result.
     void close() {
         change(() -> isClosed = true);
     }
 
-    /// Waits until every send has its result; not in a callback, which would wait for itself.
+    /// Waits until every earlier send has its result.
     void awaitResults() throws InterruptedException {
-        if (inCallbacks.contains(Thread.currentThread())) {
-            return;
-        }
-        lock.lockInterruptibly();
-        try {
-            while (!unfinished.isEmpty()) {
-                progress.await();
-            }
-        } finally {
-            lock.unlock();
-        }
+        results.await();
+    }
+
+    /// Whether every send has its result.
+    boolean hasAllResults() {
+        return results.isComplete();
     }
 
     /// Waits for the next step of the sender thread.
@@ -142,12 +125,13 @@ final class SendBuffer {
         lock.lockInterruptibly();
         try {
             while (true) {
-                long now = System.nanoTime();
+                long now = now();
                 Optional<SenderLogic.Step> step = logic.next(now, isClosed);
                 if (step.isPresent()) {
                     return step.get();
                 }
-                var unused = work.awaitNanos(logic.maxWaitNanos(now));
+                long most = queue.isEmpty() ? Long.MAX_VALUE : AwakeClock.PERIOD.toNanos();
+                var unused = work.awaitNanos(Math.min(most, logic.maxWaitNanos(now)));
             }
         } finally {
             lock.unlock();
@@ -166,46 +150,41 @@ final class SendBuffer {
 
     /// The server has answered on `connection`: the oldest batch there is in the log.
     void answered(ProduceConnection connection, long firstOffset) {
-        change(() -> logic.answered(connection, System.nanoTime()))
-                .ifPresent(batch -> {
+        record Stored(ProducerBatch batch, Duration age) {}
+        change(
+                        () -> {
+                            long now = now();
+                            return logic.answered(connection, now)
+                                    .map(batch -> new Stored(batch, batch.age(now)));
+                        })
+                .ifPresent(stored -> {
+                    ProducerBatch batch = stored.batch();
                     seen.add(firstOffset + batch.count());
-                    finish(
-                            batch,
-                            () -> {
-                                batch.complete(firstOffset);
-                                listener.appended(batch.count(), batch.age(System.nanoTime()));
-                            });
+                    results.stored(batch, firstOffset, stored.age(), () -> release(batch));
                 });
     }
 
     void ended(ProduceConnection connection, RuntimeException failure) {
-        fail(change(() -> logic.ended(connection, failure, System.nanoTime())), failure);
+        fail(change(() -> logic.ended(connection, failure, now())), failure);
     }
 
     /// Fails all that is left. For the sender thread, when it stops.
     void abort(RuntimeException failure) {
         close();
-        change(logic::disconnect)
-                .ifPresent(open -> open.stream().abandon("the producer is closed"));
+        Optional<ProduceConnection> left = change(logic::disconnect);
         fail(change(queue::giveUp), failure);
+        left.ifPresent(connection -> connection.abandon("the producer is closed"));
     }
 
     /// Fails the sends of `batches`, which are not in the buffer any more.
     void fail(List<ProducerBatch> batches, RuntimeException failure) {
-        for (ProducerBatch batch : batches) {
-            finish(batch, () -> listener.failed(batch.count(), batch.fail(failure)));
-        }
+        batches.forEach(batch -> results.failed(batch, failure, () -> release(batch)));
     }
 
-    private void finish(ProducerBatch batch, Runnable completion) {
-        change(() -> bufferedBytes -= batch.bytes()); // first, because a callback may send more
-        inCallbacks.add(Thread.currentThread());
-        try {
-            completion.run();
-        } finally {
-            inCallbacks.remove(Thread.currentThread());
-            change(() -> unfinished.remove(batch.number()));
-        }
+    // Not before its callbacks begin, so that slow ones hold up the senders. Not after them,
+    // because a callback may send more.
+    private void release(ProducerBatch batch) {
+        change(() -> bufferedBytes -= batch.bytes());
     }
 
     private <T> T change(Supplier<T> action) {

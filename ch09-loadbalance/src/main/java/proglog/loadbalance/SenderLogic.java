@@ -9,13 +9,15 @@ import proglog.LogUnavailableException;
 import proglog.ProducerForgottenException;
 
 /// Decides what the sender thread does next: connect, send a batch, or stop waiting for an answer.
-/// Has no thread, no socket and no clock; times are on the scale of `System.nanoTime()`. For one
-/// thread at a time.
+/// Has no thread, no socket and no clock; times are those of an [AwakeClock]. For one thread at a
+/// time.
 final class SenderLogic {
 
     // When another node becomes the leader, the server of an old connection forwards each batch to
     // it. A new connection leads there directly.
     private static final long MAX_CONNECTION_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final String PAUSED =
+            "this process has paused, and the cluster might not recognise a repetition any more";
 
     private final ProducerConfig config;
     private final BatchQueue queue;
@@ -68,6 +70,10 @@ final class SenderLogic {
         List<ProducerBatch> expired = queue.expire(now);
         if (!expired.isEmpty()) {
             return Optional.of(new Step.Fail(expired, notTaken()));
+        }
+        List<ProducerBatch> unrepeatable = queue.unrepeatable();
+        if (!unrepeatable.isEmpty()) {
+            return Optional.of(new Step.Fail(unrepeatable, new LogUnavailableException(PAUSED)));
         }
         if (queue.isEmpty()) {
             return isClosing ? Optional.of(lastStep()) : Optional.empty();

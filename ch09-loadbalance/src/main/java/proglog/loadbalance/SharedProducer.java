@@ -65,27 +65,27 @@ final class SharedProducer {
     }
 
     private OffsetRange together(Batch batch, Deadline deadline) {
-        CompletableFuture<OffsetRange> sent = producer().sendAll(batch.values(), deadline);
+        Producer sending = producer.filter(one -> !one.isClosed()).orElseGet(this::start);
+        if (sending.isClosed()) { // the client is closing, and its callbacks may still append
+            return alone.apply(batch, deadline);
+        }
+        CompletableFuture<OffsetRange> sent = sending.sendAll(batch.values(), deadline);
         try {
             return deadline.await(sent);
         } catch (IllegalArgumentException refused) {
             return alone.apply(batch, deadline); // another thread's values may be the reason
         } catch (OutcomeUnknownException unknown) {
-            if (!sent.isDone() && producer().withdraw(sent)) {
-                return deadline.await(sent); // has failed, and says whether it was ever sent
+            if (sent.isDone()) {
+                throw unknown;
             }
-            throw unknown;
+            throw sending.withdraw(sent).orElse(unknown);
         }
-    }
-
-    private Producer producer() {
-        return producer.orElseGet(this::start);
     }
 
     private Producer start() {
         lock.lock();
         try {
-            Producer started = producer.orElseGet(producers);
+            Producer started = producer.filter(one -> !one.isClosed()).orElseGet(producers);
             producer = Optional.of(started);
             return started;
         } finally {

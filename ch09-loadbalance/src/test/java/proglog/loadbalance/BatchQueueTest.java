@@ -76,9 +76,9 @@ final class BatchQueueTest {
         queue.add(large, 0); // nor anywhere
 
         List<ProducerBatch> sent = sendAll();
-        sent.getFirst().complete(10);
-        sent.get(1).complete(11);
-        sent.getLast().fail(tooLarge);
+        Results.complete(sent.getFirst(), 10);
+        Results.complete(sent.get(1), 11);
+        Results.fail(sent.getLast(), tooLarge);
 
         assertThat(sent).extracting(batch -> batch.toBatch().size()).containsExactly(1, 2, 2);
         assertThat(single).isCompletedWithValue(10L);
@@ -138,7 +138,7 @@ final class BatchQueueTest {
         Optional<ProducerBatch> refused = queue.ended(tooLarge);
 
         assertThat(refused).contains(second);
-        second.fail(tooLarge);
+        Results.fail(second, tooLarge);
         assertThat(failure(sends.get(1))).isSameAs(tooLarge);
         assertThat(sendAll()).hasSize(1);
         assertThat(sends.get(2)).isNotDone();
@@ -149,7 +149,7 @@ final class BatchQueueTest {
         List<CompletableFuture<Long>> sends = full(2);
 
         ProducerBatch refused = queue.ended(notYou).orElseThrow();
-        refused.fail(notYou);
+        Results.fail(refused, notYou);
 
         assertThat(failure(sends.getFirst())).isSameAs(notYou);
         assertThat(sendAll()).hasSize(1);
@@ -162,7 +162,7 @@ final class BatchQueueTest {
         queue.answered();
 
         ProducerBatch refused = queue.ended(notYou).orElseThrow();
-        refused.fail(notYou);
+        Results.fail(refused, notYou);
 
         assertThat(failure(sends.getLast()))
                 .isInstanceOf(OutcomeUnknownException.class)
@@ -178,7 +178,7 @@ final class BatchQueueTest {
         queue.ended(notNow);
 
         List<ProducerBatch> late = queue.expire(100 * MS);
-        late.forEach(batch -> batch.fail(notNow));
+        late.forEach(batch -> Results.fail(batch, notNow));
 
         assertThat(late).hasSize(1);
         assertThat(failure(sends.getFirst())).as("nothing happened").isSameAs(notNow);
@@ -193,7 +193,7 @@ final class BatchQueueTest {
         sendAll();
         queue.ended(notNow);
 
-        queue.expire(100 * MS).forEach(batch -> batch.fail(notNow));
+        queue.expire(100 * MS).forEach(batch -> Results.fail(batch, notNow));
 
         assertThat(failure(send)).isInstanceOf(OutcomeUnknownException.class);
     }

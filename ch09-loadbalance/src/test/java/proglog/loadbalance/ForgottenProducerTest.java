@@ -93,7 +93,7 @@ final class ForgottenProducerTest {
         List<Batch> first = sendAll();
 
         List<ProducerBatch> failed = queue.forgotten();
-        failed.forEach(batch -> batch.fail(new ProducerForgottenException("who is that")));
+        failed.forEach(batch -> Results.fail(batch, new ProducerForgottenException("who is that")));
 
         assertThat(first)
                 .extracting(Batch::sequence)

@@ -193,7 +193,7 @@ final class SenderLogicTest {
 
     private void failExpired(long now) {
         Step.Fail expired = (Step.Fail) logic.next(now, false).orElseThrow();
-        expired.batches().forEach(batch -> batch.fail(expired.failure()));
+        expired.batches().forEach(batch -> Results.fail(batch, expired.failure()));
     }
 
     /// A channel whose calls reach no server.
