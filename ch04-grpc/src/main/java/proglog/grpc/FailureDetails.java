@@ -31,6 +31,7 @@ final class FailureDetails {
     static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
     static final String LOG_CORRUPT = "LOG_CORRUPT";
 
+    static final String LOG_REPLACED = "LOG_REPLACED";
     static final String FORGOTTEN = "forgotten";
 
     private static final Metadata.Key<byte[]> DETAILS =
@@ -86,6 +87,7 @@ final class FailureDetails {
                                     ? new ProducerForgottenException(message)
                                     : new OutcomeUnknownException(message));
             case LOG_CORRUPT -> Optional.of(new CorruptLogException(message));
+            case LOG_REPLACED -> Optional.of(new LogReplacedException(message));
             default -> Optional.empty();
         };
     }

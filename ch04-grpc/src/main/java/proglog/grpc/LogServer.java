@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,6 +128,12 @@ public final class LogServer implements AutoCloseable {
         public Builder intercept(ServerInterceptor interceptor) {
             interceptors.add(interceptor);
             return this;
+        }
+
+        /// Adds the interceptor that refuses calls which are meant for another log. `logId` gives
+        /// the id of the served one, or 0 while that is not known.
+        public Builder identify(LongSupplier logId) {
+            return intercept(new LogIdCheck(logId));
         }
 
         /// Gives each call a tracer of `tracers`, which sees the messages and bytes on the wire.

@@ -40,6 +40,12 @@ final class Statuses {
                 Map.of());
     }
 
+    /// The call is meant for another log than this server's.
+    static StatusRuntimeException replaced(String message) {
+        return status(
+                Status.Code.FAILED_PRECONDITION, FailureDetails.LOG_REPLACED, message, Map.of());
+    }
+
     private Statuses() {}
 
     /// Closes `call` with the status of `failure` and its details.

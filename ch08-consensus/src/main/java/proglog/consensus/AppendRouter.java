@@ -8,6 +8,7 @@ import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
+import proglog.ProducerForgottenException;
 import proglog.ProducerSequence;
 import proglog.Task;
 import proglog.consensus.routing.Acknowledged;
@@ -50,6 +51,8 @@ final class AppendRouter {
                 return attempt(batch, deadline);
             } catch (LogUnavailableException nothingHappened) {
                 failure = doubt.orElse(nothingHappened);
+            } catch (ProducerForgottenException notStoredNow) {
+                throw doubt.orElse(notStoredNow); // alone, it would tell the client to send it anew
             } catch (OutcomeUnknownException unknown) {
                 ProducerSequence sequence = batch.sequence();
                 if (sequence.isNone() || proposals.isForgotten(sequence)) {

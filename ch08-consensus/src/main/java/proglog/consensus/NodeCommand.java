@@ -70,7 +70,8 @@ public abstract class NodeCommand extends ServerCommand {
         ReplicatedNode joined = wiring.join(node.config(), _ -> List.of());
         ReplicatedLog log = joined.log();
         List<BindableService> services = new ArrayList<>(services(log));
-        services.addFirst(new LogService(MeteredLog.over(log, telemetry), log::nodes));
+        services.addFirst(
+                new LogService(log.forClients(MeteredLog.over(log, telemetry)), log::nodes));
         wiring.serve(node.rpcBind(), services, actions());
         parts.add(joined, ReplicatedNode::handOver);
         parts.add(health, Health::stopping);

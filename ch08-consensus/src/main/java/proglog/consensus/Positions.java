@@ -6,6 +6,7 @@ import proglog.Consistency;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.consensus.positions.PositionCommand;
+import proglog.consensus.positions.SavedPositions;
 import proglog.consensus.records.ReadConsistency;
 import proglog.consensus.routing.AppendLimits;
 
@@ -44,6 +45,9 @@ public final class Positions {
     /// [proglog.OutcomeUnknownException] the save may be repeated, unless another consumer uses the
     /// same name.
     public void save(String name, long offset, Deadline deadline) {
+        if (name.equals(SavedPositions.LOG_ID)) {
+            throw new IllegalArgumentException("the name '%s' is reserved".formatted(name));
+        }
         PositionCommand command = new PositionCommand(name, offset);
         AppendLimits.requireTime(deadline);
         Leadership now = consensus.leadership();
@@ -65,5 +69,10 @@ public final class Positions {
     public Map<String, Long> all(Deadline deadline) {
         readConsistency.await(Consistency.LINEARIZABLE, deadline);
         return machine.positions();
+    }
+
+    /// The id of the log, as far as this node has applied it; 0 if there is none yet.
+    long logId() {
+        return machine.logId();
     }
 }

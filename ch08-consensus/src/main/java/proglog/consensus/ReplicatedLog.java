@@ -24,6 +24,7 @@ import proglog.consensus.records.CopiedRecords;
 import proglog.consensus.records.RaftLogReader;
 import proglog.consensus.records.ReadConsistency;
 import proglog.consensus.records.ReplicaReads;
+import proglog.consensus.records.Standstill;
 import proglog.consensus.routing.Acknowledged;
 import proglog.consensus.routing.Acknowledgement;
 import proglog.consensus.routing.AppendLimits;
@@ -222,6 +223,12 @@ public final class ReplicatedLog implements CommitLog {
     /// the registration is closed.
     public Consensus.Registration onCommit(long offset, Consumer<LogRecord> listener) {
         return CommitListener.start(follow(offset), listener);
+    }
+
+    /// What a node serves to remote clients: `view`, which is this log or wraps it. While this node
+    /// stands still, it is unavailable for the records that only other nodes have.
+    public CommitLog forClients(CommitLog view) {
+        return new Standstill(records.mark(), this::otherLogs).guard(view);
     }
 
     /// The positions that consumers saved in the cluster.

@@ -31,6 +31,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
+import proglog.ProducerForgottenException;
 import proglog.grpc.LogServer;
 import proglog.grpc.LogService;
 import proglog.grpc.RemoteLog;
@@ -99,6 +100,21 @@ final class ForwardingTest {
 
             assertThat(append.result()).isZero();
             assertThat(b.log().offsets()).isEqualTo(new OffsetRange(0, 0));
+        }
+    }
+
+    @Test
+    void neverCallsABatchForgottenThatMayBeStored() throws InterruptedException {
+        OutcomeUnknownException unknown = new OutcomeUnknownException("who knows");
+        b.consensus().refuseNext(unknown);
+        b.consensus().refuseNext(new ProducerForgottenException("who is that"));
+
+        try (var append =
+                Background.start(() -> a.log().append(numbered(1, "x"), Deadline.never()))) {
+            Background.until(() -> b.consensus().refusalsLeft() == 1);
+            b.consensus().lead(5); // a leader proposes a batch once in a term
+
+            assertThat(append.failure()).isExactlyInstanceOf(OutcomeUnknownException.class);
         }
     }
 

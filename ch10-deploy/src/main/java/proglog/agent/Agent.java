@@ -148,7 +148,7 @@ public final class Agent implements AutoCloseable {
         return wiring.serve(
                 config.rpcBind(),
                 List.of(
-                        new LogService(metered, log::nodes),
+                        new LogService(log.forClients(metered), log::nodes),
                         new ClusterService(log),
                         BackupService.open(log.consensus(), config.data())),
                 actions);

@@ -2,7 +2,9 @@ package proglog.agent;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import proglog.consensus.EngineKind;
+import proglog.consensus.LogIdentity;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
 import proglog.consensus.jraft.NodeFiles.LastEntry;
@@ -21,7 +23,11 @@ public record Restore(AgentConfig config) {
         var _ = file.records();
         NodeFiles files = new NodeFiles(config.data());
         file.unpack(files.beginRestore());
-        Held held = files.finishRestore(config.node().consensus(), config.node().clusterId());
+        Held held =
+                files.finishRestore(
+                        config.node().consensus(),
+                        config.node().clusterId(),
+                        List.of(LogIdentity.newId()));
         return "restored the records %s into %s, node '%s' of cluster '%s'"
                 .formatted(
                         held.offsets(),

@@ -26,6 +26,7 @@ import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.ProducerSequence;
+import proglog.consensus.LogIdentity;
 import proglog.consensus.jraft.NodeFiles;
 
 /// Backs up a running cluster and restores it.
@@ -113,6 +114,23 @@ final class BackupTest {
         assertThatThrownBy(() -> backUp(agent, "root"))
                 .hasMessageContainingAll("are damaged", "00000000000000000001.store, position");
         assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void aRestoreGivesTheLogAnotherIdAndARestartDoesNot() throws IOException {
+        Agent agent = agents.start("a");
+        long id = logId(agent);
+        backUp(agent, "root");
+        agents.stop("a");
+
+        assertThat(logId(agents.start("a"))).isEqualTo(id);
+        new Restore(others.config("a")).from(file);
+        assertThat(logId(others.start("a"))).isNotEqualTo(id);
+    }
+
+    private static long logId(Agent agent) {
+        Background.until(() -> TestAgents.leads(agent) && LogIdentity.of(agent.log()) != 0);
+        return LogIdentity.of(agent.log());
     }
 
     @Test

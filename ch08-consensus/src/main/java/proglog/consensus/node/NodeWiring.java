@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import proglog.consensus.AcknowledgementTrailers;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusMetrics;
+import proglog.consensus.LogIdentity;
 import proglog.consensus.NodeConfig;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
@@ -42,6 +44,7 @@ public final class NodeWiring {
     private final MutualTls peers;
     private final Telemetry telemetry;
     private final Health health = new Health();
+    private LongSupplier logId = () -> 0; // set by join
 
     private NodeWiring(Parts parts, Security clients, MutualTls peers, Telemetry telemetry) {
         this.parts = parts;
@@ -69,6 +72,8 @@ public final class NodeWiring {
                 parts.add(
                         ReplicatedNode.join(config, peers, telemetry, services),
                         ReplicatedNode::close);
+        parts.add(LogIdentity.start(node.log()), LogIdentity::close);
+        logId = () -> LogIdentity.of(node.log());
         Consensus<?> consensus = node.log().consensus();
         parts.add(ConsensusMetrics.show(consensus, telemetry.meter()), ConsensusMetrics::close);
         NodeChecks.add(health, consensus, config.self());
@@ -89,7 +94,9 @@ public final class NodeWiring {
                         .intercept(RequestTracing.in(telemetry))
                         .intercept(new RequestLogging(SLOW_REQUEST));
         LogServer.Builder guarded =
-                clients.guard(observed, actions).intercept(new AcknowledgementTrailers());
+                clients.guard(observed, actions)
+                        .identify(logId)
+                        .intercept(new AcknowledgementTrailers());
         services.forEach(guarded::serve);
         LogServer server = parts.add(guarded.start(bind), LogServer::close);
         health.listen(server::serving);

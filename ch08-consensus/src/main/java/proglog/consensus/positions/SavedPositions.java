@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import proglog.consensus.Positions;
 
@@ -14,11 +15,27 @@ import proglog.consensus.Positions;
 /// For one thread at a time.
 ///
 /// Reads do not change the order, so all replicas forget the same position.
+///
+/// The id of the log travels as a position under a reserved name, in commands and in snapshots: a
+/// node of an earlier version would stop at a new kind of command, but it keeps this one.
 public final class SavedPositions {
 
+    /// The name under which the id of the log is saved.
+    public static final String LOG_ID = "(id of the log)";
+
     private final Map<String, Long> byName = new LinkedHashMap<>(); // the oldest save comes first
+    private volatile long logId; // written by the one thread
+
+    /// The id of the log; 0 if none was saved. Any thread may ask.
+    public long logId() {
+        return logId;
+    }
 
     public void save(PositionCommand position) {
+        if (position.name().equals(LOG_ID)) {
+            logId = position.offset();
+            return;
+        }
         byName.remove(position.name());
         byName.put(position.name(), position.offset());
         if (byName.size() > Positions.MAX_NAMES) {
@@ -45,10 +62,14 @@ public final class SavedPositions {
 
     /// Writes all positions for [#readFrom].
     public void writeTo(DataOutput target) throws IOException {
-        target.writeInt(byName.size());
+        target.writeInt(byName.size() + (logId == 0 ? 0 : 1));
         for (Map.Entry<String, Long> one : byName.entrySet()) {
             target.writeUTF(one.getKey());
             target.writeLong(one.getValue());
+        }
+        if (logId != 0) {
+            target.writeUTF(LOG_ID);
+            target.writeLong(logId);
         }
     }
 
@@ -58,5 +79,6 @@ public final class SavedPositions {
         for (int names = source.readInt(); names > 0; names--) {
             byName.put(source.readUTF(), source.readLong());
         }
+        logId = Objects.requireNonNullElse(byName.remove(LOG_ID), 0L);
     }
 }

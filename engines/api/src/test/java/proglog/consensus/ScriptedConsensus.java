@@ -98,6 +98,11 @@ public final class ScriptedConsensus<R> implements Consensus<R> {
         refusals.add(failure);
     }
 
+    /// How many failures of [#refuseNext] are still to come.
+    int refusalsLeft() {
+        return refusals.size();
+    }
+
     /// Makes it refuse a vote to the node `name`.
     void refuseVotesOf(String name) {
         without = name;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
+import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
@@ -135,6 +136,12 @@ public record NodeFiles(Path directory) {
     /// Finishes a restore: the node is the only voter of the new cluster `clusterId`. Reads and
     /// checks every byte of the log.
     public Held finishRestore(ConsensusConfig config, String clusterId) throws IOException {
+        return finishRestore(config, clusterId, List.of());
+    }
+
+    /// The same; the new cluster begins by applying `commands`, which hold no records.
+    public Held finishRestore(ConsensusConfig config, String clusterId, List<Bytes> commands)
+            throws IOException {
         Path incoming = directory.resolve("snapshots").resolve("incoming");
         SnapshotState state = SnapshotState.read(incoming.resolve(STATE));
         List<String> names = StoreName.in(incoming).stream().map(StoreName::name).toList();
@@ -153,6 +160,16 @@ public record NodeFiles(Path directory) {
             opened.requireWhole(state.index(), state.term(), state.nextOffset());
             opened.truncateSuffix(state.index() + 1);
             Held held = becomeOnlyVoter(opened, config.self());
+            for (Bytes command : commands) {
+                long index = opened.nextIndex();
+                opened.append(
+                        List.of(
+                                new NewEntry(
+                                        index,
+                                        held.term(),
+                                        EntryKind.DATA,
+                                        command.asByteBuffer())));
+            }
             new DirectoryOwner(clusterId, config.self().name()).write(directory);
             return held;
         }

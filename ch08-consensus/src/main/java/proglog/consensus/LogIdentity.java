@@ -1,0 +1,79 @@
+package proglog.consensus;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import proglog.Bytes;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.OffsetRange;
+import proglog.consensus.positions.PositionCommand;
+import proglog.consensus.positions.SavedPositions;
+
+/// The id by which a client tells a log from another at the same address: a random number in the
+/// replicated state. The first leader that finds none proposes it, and only a restore replaces it.
+/// For many threads.
+public final class LogIdentity implements AutoCloseable {
+
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+
+    private final Consensus<OffsetRange> consensus;
+    private final Positions positions;
+    private final Thread thread;
+
+    private LogIdentity(ReplicatedLog log) {
+        this.consensus = log.consensus();
+        this.positions = log.positions();
+        this.thread = Thread.ofVirtual().name("log-id").unstarted(this::run);
+    }
+
+    /// Gives `log` an id as soon as this node leads, unless it has one by then.
+    public static LogIdentity start(ReplicatedLog log) {
+        LogIdentity identity = new LogIdentity(log);
+        identity.thread.start();
+        return identity;
+    }
+
+    /// A command that gives a log a new id.
+    public static Bytes newId() {
+        long id = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+        return new PositionCommand(SavedPositions.LOG_ID, id).encode();
+    }
+
+    /// The id of `log`; 0 while this node has applied none.
+    public static long of(ReplicatedLog log) {
+        return log.positions().logId();
+    }
+
+    // A leader has applied all entries of earlier terms, so it would know an id of theirs. Its own
+    // proposals are all the same, and it does not matter how many of them are committed.
+    private void run() {
+        try (var _ = consensus.listen(_ -> LockSupport.unpark(thread))) {
+            Bytes command = newId();
+            while (!thread.isInterrupted()) {
+                Leadership now = consensus.leadership();
+                if (positions.logId() != 0) {
+                    return;
+                }
+                if (now.isSelf()) {
+                    propose(now.term(), command);
+                }
+                LockSupport.parkNanos(PERIOD.toNanos());
+            }
+        }
+    }
+
+    private void propose(long term, Bytes command) {
+        try {
+            Deadline.never().await(consensus.propose(term, command));
+        } catch (CommitLogException _) {
+            // This leader tries again, or the next one.
+        }
+    }
+
+    /// Stops trying. It does not wait for the thread, which an engine that hangs may hold.
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

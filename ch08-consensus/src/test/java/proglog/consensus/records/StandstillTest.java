@@ -1,0 +1,78 @@
+package proglog.consensus.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import proglog.Background;
+import proglog.Bytes;
+import proglog.CommitLog;
+import proglog.HighWaterMark;
+import proglog.InMemoryLog;
+import proglog.LogCursor;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+
+/// A node that stands still serves what it has, and sends readers away for the rest.
+final class StandstillTest {
+
+    private final CommitLog ours = new InMemoryLog();
+    private final CommitLog theirs = new InMemoryLog();
+    private final HighWaterMark mark = new HighWaterMark(1);
+    private final AtomicInteger looks = new AtomicInteger();
+    private final CommitLog served =
+            new Standstill(mark, this::others, Duration.ofMillis(10)).guard(ours);
+
+    private List<CommitLog> others() {
+        looks.incrementAndGet();
+        return List.of(theirs);
+    }
+
+    @BeforeEach
+    void append() {
+        ours.append(Bytes.utf8("a"));
+        theirs.append(Bytes.utf8("a"));
+    }
+
+    @Test
+    void endsAStreamAtItsEndWhenAnotherNodeHasMore() throws InterruptedException {
+        theirs.append(Bytes.utf8("b"));
+
+        try (LogCursor cursor = served.follow(0)) {
+            assertThat(cursor.next().offset()).isZero();
+            assertThatThrownBy(cursor::next)
+                    .isInstanceOf(LogUnavailableException.class)
+                    .hasMessage(
+                            "this node stands still at offset 1, and another is at 2: read there");
+        }
+        assertThat(served.read(0).offset()).isZero();
+        assertThatThrownBy(() -> served.read(1)).isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> served.offsetAt(Instant.MAX))
+                .isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> served.read(2)).isInstanceOf(OffsetOutOfRangeException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void waitsAtTheEndWhileNoOtherNodeHasMore(boolean isReachable) throws InterruptedException {
+        if (!isReachable) {
+            theirs.close();
+        }
+
+        try (LogCursor cursor = served.follow(1);
+                var next = Background.start(cursor::next)) {
+            Background.until(() -> looks.get() > 3);
+            ours.append(Bytes.utf8("b"));
+            mark.moveTo(2);
+
+            assertThat(next.result().offset()).isEqualTo(1);
+        }
+    }
+}
