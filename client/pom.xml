@@ -142,9 +142,6 @@
 
   <build>
     <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
       <!-- for clients in other languages -->
       <resource>
         <directory>../ch04-grpc/src/main/proto</directory>

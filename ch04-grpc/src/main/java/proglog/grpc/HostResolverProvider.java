@@ -2,7 +2,9 @@ package proglog.grpc;
 
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
+import io.grpc.NameResolver.ResolutionResult;
 import io.grpc.NameResolverProvider;
+import io.grpc.NameResolverRegistry;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import java.net.InetAddress;
@@ -33,7 +35,13 @@ public final class HostResolverProvider extends NameResolverProvider {
     /// Below that of gRPC's own resolver, which so stays the default for targets without a scheme.
     private static final int PRIORITY = 4;
 
-    /// Called by gRPC, which finds providers in `META-INF/services`.
+    // Not in META-INF/services: gRPC would load it for every channel of the program, and a version
+    // that lacks one of the classes used here could then build none.
+    static {
+        NameResolverRegistry.getDefaultRegistry().register(new HostResolverProvider());
+    }
+
+    /// The first use of this class registers one with gRPC.
     public HostResolverProvider() {}
 
     /// The gRPC target for `address`, which is host:port or a gRPC target already.

@@ -10,6 +10,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
+import proglog.grpc.LogReplacedException;
 import proglog.grpc.NotPermittedException;
 
 /// Repeats a failed call until it succeeds, is refused, or its deadline passes. For many threads.
@@ -34,24 +35,42 @@ final class Attempts {
     /// with [LogUnavailableException], which would deny that.
     <T> T make(Deadline asked, Function<Deadline, T> call) {
         Deadline deadline = asked.atMost(patience);
+        boolean wasPaused = false;
         Optional<OutcomeUnknownException> mayHaveHappened = Optional.empty();
         for (int tries = 0; true; tries++) {
+            Deadline until = deadline.atMost(Backoff.doubled(FIRST_TRY, tries));
             CommitLogException failure;
             try {
                 requireOpen();
-                return call.apply(deadline.atMost(Backoff.doubled(FIRST_TRY, tries)));
-            } catch (NotPermittedException | ProducerForgottenException refused) {
-                throw refused;
+                return call.apply(until);
+            } catch (NotPermittedException | LogReplacedException refused) {
+                throw mayHaveHappened.isPresent() ? inDoubt(refused) : refused;
+            } catch (ProducerForgottenException forgotten) {
+                throw forgotten;
             } catch (LogUnavailableException nothingHappened) {
                 failure = mayHaveHappened.isPresent() ? mayHaveHappened.get() : nothingHappened;
             } catch (OutcomeUnknownException unknown) {
                 failure = unknown;
                 mayHaveHappened = Optional.of(unknown);
             }
+            // Only a pause of this process ends an attempt so late, and the cluster may be well. An
+            // append in doubt gets no more time: the cluster may have forgotten its producer.
+            if (!wasPaused
+                    && mayHaveHappened.isEmpty()
+                    && -until.remainingNanos() > patience.toNanos() / 3) {
+                wasPaused = true;
+                deadline = asked.atMost(patience);
+            }
             if (!pause(tries, deadline)) {
                 throw failure;
             }
         }
+    }
+
+    private static OutcomeUnknownException inDoubt(LogUnavailableException refused) {
+        return new OutcomeUnknownException(
+                "it was sent before and may be in the log, but then: " + refused.getMessage(),
+                refused);
     }
 
     /// Throws a [LogUnavailableException] after [#close].

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelOption;
 import java.util.concurrent.TimeUnit;
 import proglog.grpc.HostResolverProvider;
 import proglog.grpc.ServerLimits;
-import proglog.grpc.TransportLog;
 
 /// Opens channels that know the cluster: appends go to its leader, reads to its followers. A call
 /// waits while no such server is connected.
@@ -26,7 +25,7 @@ public final class BalancedChannel {
 
     /// The same, for the caller to change before it is built. `target` may be any that gRPC takes.
     static NettyChannelBuilder builder(String target, ChannelCredentials credentials) {
-        TransportLog.turnOff();
+
         return NettyChannelBuilder.forTarget(HostResolverProvider.target(target), credentials)
                 .setNameResolverArg(ProglogResolverProvider.CREDENTIALS, credentials)
                 .maxInboundMessageSize(ServerLimits.standard().messageBytes())

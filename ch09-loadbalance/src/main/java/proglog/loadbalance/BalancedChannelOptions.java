@@ -2,6 +2,7 @@ package proglog.loadbalance;
 
 import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
+import proglog.grpc.TransportLog;
 import proglog.security.SecureChannelOptions;
 
 /// The options with which a command reaches a server or a cluster: those of chapter 5, and `--addr
@@ -13,6 +14,7 @@ public final class BalancedChannelOptions extends SecureChannelOptions {
 
     @Override
     protected ManagedChannelBuilder<?> channelTo(String address) throws IOException {
+        TransportLog.turnOff();
         return BalancedChannel.builder(address, credentials());
     }
 }

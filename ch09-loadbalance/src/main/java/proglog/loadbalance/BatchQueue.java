@@ -195,7 +195,16 @@ final class BatchQueue {
 
     /// Takes out all batches. The log may still store those in flight.
     List<ProducerBatch> giveUp() {
-        takeBack(true);
+        return takeAll(true);
+    }
+
+    /// Takes out all batches: the stream was refused as a whole, and every other one will be.
+    List<ProducerBatch> allRefused() {
+        return takeAll(false);
+    }
+
+    private List<ProducerBatch> takeAll(boolean mayBeStored) {
+        takeBack(mayBeStored);
         List<ProducerBatch> all = new ArrayList<>(waiting);
         waiting.clear();
         return all;

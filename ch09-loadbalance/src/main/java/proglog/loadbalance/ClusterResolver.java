@@ -2,6 +2,7 @@ package proglog.loadbalance;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.NameResolver;
+import io.grpc.NameResolver.ResolutionResult;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ final class ClusterResolver extends NameResolver implements ServerWatch.Listener
     private final Set<String> failed = new HashSet<>(); // servers, before the first answer
     private List<ServerInfo> known = List.of(); // what gRPC was told last
     private Optional<Status.Code> error = Optional.empty(); // told to gRPC before the first answer
+    private boolean isRefused; // a TLS handshake, before the first answer
     private Optional<Listener2> listener = Optional.empty(); // set once, by start
 
     /// @param seeds the servers to ask first: host:port
@@ -125,16 +127,22 @@ final class ClusterResolver extends NameResolver implements ServerWatch.Listener
                     case PERMISSION_DENIED, UNAUTHENTICATED -> reason.getCode();
                     default -> Status.Code.UNAVAILABLE;
                 };
-        if (error.equals(Optional.of(code))) {
+        boolean isFirstRefusal = !isRefused && TlsRefusal.isIn(reason.getCause());
+        if (error.equals(Optional.of(code)) && !isFirstRefusal) {
             return;
         }
+        isRefused |= isFirstRefusal;
         error = Optional.of(code);
         Status why =
                 code.toStatus()
                         .withDescription(
                                 "cannot get the cluster's members from %s: %s"
                                         .formatted(String.join(", ", seeds), Reasons.of(reason)));
-        tell(ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromStatus(why)).build());
+        tell(
+                ResolutionResult.newBuilder()
+                        .setAddressesOrError(
+                                StatusOr.fromStatus(isRefused ? TlsRefusal.mark(why) : why))
+                        .build());
     }
 
     private void tell(ResolutionResult result) {

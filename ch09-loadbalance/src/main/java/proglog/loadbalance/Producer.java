@@ -25,7 +25,8 @@ import proglog.loadbalance.SenderLogic.Step;
 /// - [proglog.OutcomeUnknownException]: the log may have it. It comes at once, as a
 ///   [proglog.ProducerForgottenException], when the cluster has forgotten the producer;
 /// - [IllegalArgumentException], [proglog.grpc.NotPermittedException] or
-///   [proglog.CorruptLogException]: the cluster refused its batch. Later batches go on.
+///   [proglog.CorruptLogException]: the cluster refused its batch. Later batches go on;
+/// - [proglog.grpc.LogReplacedException]: the cluster has another log now. So do all later sends.
 public final class Producer implements AutoCloseable {
 
     /// The largest value that a server takes.

@@ -17,6 +17,9 @@ import proglog.security.MutualTls;
 
 /// A client of a cluster. It finds the leader, and goes on when a server is lost. For many threads.
 ///
+/// A client stays with the log that it has used first. After the cluster was restored from a backup
+/// or made anew, its calls fail with a [proglog.grpc.LogReplacedException].
+///
 /// ```java
 /// try (var proglog = Proglog.connect("proglog:///127.0.0.1:8400,127.0.0.1:8410", tls)) {
 ///     long offset = proglog.log().append(Bytes.utf8("hello"));
@@ -78,6 +81,7 @@ public final class Proglog implements AutoCloseable {
         ManagedChannel channel =
                 BalancedChannel.builder(target, credentials)
                         .disableRetry() // Attempts decides which calls are repeated
+                        .intercept(new KnownLog(), new Detour.Attaching())
                         .executor(
                                 Executors.newThreadPerTaskExecutor(
                                         Thread.ofVirtual().name("proglog-", 0).factory()))
@@ -125,7 +129,7 @@ public final class Proglog implements AutoCloseable {
 
     private Consumer consumer(long offset, Optional<String> name) {
         return new Consumer(
-                new ResumingCursor(remote::stream, attempts, offset),
+                new ResumingCursor(new ConsumerStreams(remote)::open, attempts, offset),
                 name,
                 committed,
                 seen,

@@ -1,8 +1,10 @@
 package proglog.loadbalance;
 
 import io.grpc.ChannelCredentials;
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
+import io.grpc.NameResolverRegistry;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
@@ -27,7 +29,14 @@ public final class ProglogResolverProvider extends NameResolverProvider {
     /// scheme.
     private static final int PRIORITY = 4;
 
-    /// For gRPC, which loads it with `ServiceLoader`. Register it where that finds no services.
+    // Every channel to a cluster needs CREDENTIALS, so this runs before gRPC looks for the scheme.
+    // META-INF/services would make the program's other channels depend on these classes, too.
+    static {
+        NameResolverRegistry.getDefaultRegistry().register(new ProglogResolverProvider());
+        LoadBalancerRegistry.getDefaultRegistry().register(new RoleBalancerProvider());
+    }
+
+    /// The first use of this class registers one with gRPC, and the balancer.
     public ProglogResolverProvider() {}
 
     @Override

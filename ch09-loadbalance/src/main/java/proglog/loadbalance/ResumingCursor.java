@@ -9,24 +9,34 @@ import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.Task;
+import proglog.grpc.LogReplacedException;
 import proglog.grpc.NotPermittedException;
 
 /// Reads from one server, and continues on another one when the connection is lost. For one thread
-/// only.
+/// only, but any thread may close it.
 final class ResumingCursor implements LogCursor {
 
     private final LongFunction<LogCursor> source;
     private final Attempts attempts;
     private long offset; // of the next record
-    private Optional<LogCursor> current = Optional.empty();
+    private volatile Optional<LogCursor> current = Optional.empty(); // written by the reader
     private Optional<LogRecord> ahead = Optional.empty();
-    private boolean isClosed;
+    private volatile boolean isClosed; // only ever becomes true
 
     /// @param source opens a cursor at an offset without blocking
     ResumingCursor(LongFunction<LogCursor> source, Attempts attempts, long offset) {
-        this.source = source;
+        this.source = first -> adopt(source.apply(first));
         this.attempts = attempts;
         this.offset = offset;
+    }
+
+    // A thread that closes meanwhile finds the new cursor, or this one finds that it has closed.
+    private LogCursor adopt(LogCursor opened) {
+        current = Optional.of(opened);
+        if (isClosed) {
+            opened.close();
+        }
+        return opened;
     }
 
     /// The offset of the record that [#next] returns next.
@@ -87,7 +97,8 @@ final class ResumingCursor implements LogCursor {
 
     @Task("9.5")
     private void pauseAfter(LogUnavailableException lost, int tries) throws InterruptedException {
-        if (!isClosed && attempts.pause(tries, Deadline.never())) {
+        boolean mayMend = !isClosed && !(lost instanceof LogReplacedException);
+        if (mayMend && attempts.pause(tries, Deadline.never())) {
             return;
         }
         if (Thread.interrupted()) {
@@ -114,7 +125,7 @@ final class ResumingCursor implements LogCursor {
                 ahead = Optional.of(open.next());
             }
             return ahead.isPresent();
-        } catch (NotPermittedException refused) {
+        } catch (NotPermittedException | LogReplacedException refused) {
             return true;
         } catch (LogUnavailableException lost) {
             leave();
@@ -130,6 +141,6 @@ final class ResumingCursor implements LogCursor {
     @Override
     public void close() {
         isClosed = true;
-        leave();
+        current.ifPresent(LogCursor::close);
     }
 }

@@ -2,11 +2,13 @@ package proglog.loadbalance;
 
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import proglog.Batch;
 import proglog.CommitLog;
 import proglog.Consistency;
+import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogRecord;
@@ -110,7 +112,7 @@ final class RetryingLog implements CommitLog {
         boolean isSeen = consistency instanceof Consistency.Local && offset < seenBefore;
         Consistency fresh = isSeen ? Consistency.atLeast(offset) : consistency;
         try {
-            LogRecord record = attempts.make(deadline, until -> log.read(offset, fresh, until));
+            LogRecord record = onAnyServer(deadline, until -> log.read(offset, fresh, until));
             seen.add(offset + 1);
             return record;
         } catch (OffsetOutOfRangeException outside) {
@@ -121,7 +123,7 @@ final class RetryingLog implements CommitLog {
     @Override
     public OffsetRange offsets() {
         long seenBefore = seen.next();
-        return withSeen(attempts.make(Deadline.never(), until -> log.offsets()), seenBefore);
+        return withSeen(onAnyServer(Deadline.never(), until -> log.offsets()), seenBefore);
     }
 
     // What other threads saw during the call is left out: it may be a part of a later batch.
@@ -133,7 +135,25 @@ final class RetryingLog implements CommitLog {
     /// The answer of one server, which may be behind.
     @Override
     public long offsetAt(Instant time) {
-        return attempts.make(Deadline.never(), until -> log.offsetAt(time));
+        return onAnyServer(Deadline.never(), until -> log.offsetAt(time));
+    }
+
+    // Each attempt goes to a server that has not failed yet. Damage is final when all have it.
+    private <T> T onAnyServer(Deadline deadline, Function<Deadline, T> read) {
+        Detour detour = new Detour();
+        return attempts.make(
+                deadline,
+                until -> {
+                    detour.avoidServerOf(detour);
+                    try {
+                        return detour.call(() -> read.apply(until));
+                    } catch (CorruptLogException damage) {
+                        throw detour.hasOthers()
+                                ? new LogUnavailableException(
+                                        String.valueOf(damage.getMessage()), damage)
+                                : damage;
+                    }
+                });
     }
 
     @Override
@@ -142,7 +162,7 @@ final class RetryingLog implements CommitLog {
         if (offset < there.first()) {
             throw new OffsetOutOfRangeException(offset, there);
         }
-        return new ResumingCursor(log::stream, attempts, offset);
+        return new ResumingCursor(new ConsumerStreams(log)::open, attempts, offset);
     }
 
     @Override

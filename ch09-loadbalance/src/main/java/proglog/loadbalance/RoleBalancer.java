@@ -68,7 +68,12 @@ final class RoleBalancer extends LoadBalancer {
                         .toList();
         Optional<Subchannel> connected =
                 leading.filter(ServerConnection::isReady).map(ServerConnection::subchannel);
-        helper.updateBalancingState(state(), new RolePicker(connected, followers, turn));
+        helper.updateBalancingState(
+                state(), withDetours(new RolePicker(connected, followers, turn)));
+    }
+
+    private SubchannelPicker withDetours(RolePicker roles) {
+        return DetourPicker.over(roles, connections.values(), leading());
     }
 
     // The best state of all connections.

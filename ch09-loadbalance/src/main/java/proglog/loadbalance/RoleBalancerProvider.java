@@ -10,7 +10,7 @@ public final class RoleBalancerProvider extends LoadBalancerProvider {
     static final String NAME = "proglog";
     private static final int PRIORITY = 5;
 
-    /// For gRPC, which loads it with `ServiceLoader`.
+    /// [ProglogResolverProvider] registers one with gRPC.
     public RoleBalancerProvider() {}
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
 import proglog.ProducerForgottenException;
+import proglog.grpc.LogReplacedException;
 
 /// Decides what the sender thread does next: connect, send a batch, or stop waiting for an answer.
 /// Has no thread, no socket and no clock; times are those of an [AwakeClock]. For one thread at a
@@ -173,9 +174,11 @@ final class SenderLogic {
         connection = Optional.empty();
         boolean wasIdle = queue.isEmpty();
         List<ProducerBatch> failed =
-                failure instanceof ProducerForgottenException
-                        ? queue.forgotten()
-                        : queue.ended(failure).stream().toList();
+                switch (failure) {
+                    case ProducerForgottenException forgotten -> queue.forgotten();
+                    case LogReplacedException replaced -> queue.allRefused();
+                    default -> queue.ended(failure).stream().toList();
+                };
         pausesUntil = wasIdle ? now : now + queue.pauseNanos();
         lastTrouble = String.valueOf(failure.getMessage());
         return failed;

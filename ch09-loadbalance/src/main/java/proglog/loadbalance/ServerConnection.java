@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import proglog.HostPort;
+import proglog.grpc.Reasons;
 
 /// The balancer's connection to one server. It connects before there are calls, and again when the
 /// connection is lost, because every server may be the next leader. For the balancer's
@@ -34,6 +35,8 @@ final class ServerConnection {
     private final Runnable whenChanged;
     private final RetryTimer retries;
     private ConnectivityState state = ConnectivityState.IDLE;
+    private boolean isNew = true;
+    private Optional<Status> refusal = Optional.empty();
 
     private ServerConnection(
             Helper helper,
@@ -82,6 +85,16 @@ final class ServerConnection {
 
     boolean isReady() {
         return state == ConnectivityState.READY;
+    }
+
+    /// Whether its first attempt has no result yet.
+    boolean isNew() {
+        return isNew;
+    }
+
+    /// Why the TLS handshake is refused, if it is.
+    Optional<Status> refusal() {
+        return refusal;
     }
 
     /// Ends a pause before the next attempt.
@@ -137,8 +150,14 @@ final class ServerConnection {
         }
         state = now.getState();
         switch (state) {
-            case READY -> retries.reset();
+            case READY -> {
+                isNew = false;
+                refusal = Optional.empty();
+                retries.reset();
+            }
             case TRANSIENT_FAILURE -> {
+                isNew = false;
+                noteRefusal(now.getStatus());
                 retryLater();
                 helper.refreshNameResolution();
             }
@@ -151,6 +170,17 @@ final class ServerConnection {
             case CONNECTING, SHUTDOWN -> {}
         }
         whenChanged.run();
+    }
+
+    // A refusal stays through other failures: the server's close may overtake its alert.
+    private void noteRefusal(Status failure) {
+        if (TlsRefusal.isIn(failure.getCause())) {
+            String reason =
+                    "no TLS with %s: %s".formatted(Roles.address(server), Reasons.of(failure));
+            refusal = Optional.of(TlsRefusal.mark(Status.UNAVAILABLE.withDescription(reason)));
+        } else if (TlsRefusal.isRuledOutBy(failure.getCause())) {
+            refusal = Optional.empty();
+        }
     }
 
     private void retryLater() {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import proglog.Background;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
+import proglog.grpc.NotPermittedException;
 
 /// When a call is repeated, and when it fails.
 final class AttemptsTest {
@@ -57,6 +60,43 @@ final class AttemptsTest {
                                     throw new LogUnavailableException("not now");
                                 }))
                 .isSameAs(unknown);
+    }
+
+    @Test
+    void neverDenyItWhenTheNextOneIsRefusedForGood() {
+        var refused = new NotPermittedException("not you", new IllegalStateException());
+
+        assertThatThrownBy(() ->
+                        attempts.make(
+                                Deadline.never(),
+                                _ -> {
+                                    throw calls.incrementAndGet() == 1
+                                            ? new OutcomeUnknownException("who knows")
+                                            : refused;
+                                }))
+                .isInstanceOf(OutcomeUnknownException.class)
+                .hasCause(refused);
+    }
+
+    @Test
+    @Tag("seconds")
+    void goOnAfterAPauseOfTheProcess() {
+        Duration patience = Duration.ofMillis(600);
+
+        int answer =
+                new Attempts(patience)
+                        .make(
+                                Deadline.never(),
+                                until -> {
+                                    if (calls.incrementAndGet() > 1) {
+                                        return calls.get();
+                                    }
+                                    Background.until(
+                                            () -> -until.remainingNanos() > patience.toNanos() / 2);
+                                    throw new LogUnavailableException("the deadline has passed");
+                                });
+
+        assertThat(answer).isEqualTo(2);
     }
 
     @Test

@@ -36,7 +36,7 @@ final class CallbackTest {
     private final ServedLog served = new ServedLog(log, () -> false, cluster);
 
     /// What a callback does; `later` is a send after its own.
-    private interface Wait {
+    interface Wait {
         void run(Proglog client, Producer producer, CompletableFuture<Long> later);
     }
 
@@ -91,7 +91,11 @@ final class CallbackTest {
             CompletableFuture<Void> callback =
                     producer.send(VALUE)
                             .thenRun(() ->
-                                    Stream.generate(() -> VALUE).limit(5).forEach(producer::send));
+                                    Stream.generate(() -> VALUE)
+                                            .limit(5)
+                                            .forEach(value -> {
+                                                var _ = producer.send(value);
+                                            }));
 
             log.release();
 

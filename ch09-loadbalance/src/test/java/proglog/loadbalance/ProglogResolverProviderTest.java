@@ -3,10 +3,13 @@ package proglog.loadbalance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.InsecureChannelCredentials;
+import io.grpc.LoadBalancerProvider;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import java.net.InetSocketAddress;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// How gRPC finds the resolver of a cluster's servers.
@@ -48,6 +51,16 @@ final class ProglogResolverProviderTest {
         channel.shutdownNow();
 
         assertThat(channel.authority()).isEqualTo("proglog:8400");
+    }
+
+    @Test
+    void isNotLoadedForTheOtherChannelsOfAProgram() {
+        assertThat(
+                        Stream.of(NameResolverProvider.class, LoadBalancerProvider.class)
+                                .flatMap(service -> ServiceLoader.load(service).stream())
+                                .map(found -> found.type().getName()))
+                .isNotEmpty()
+                .noneMatch(name -> name.startsWith("proglog."));
     }
 
     @Test

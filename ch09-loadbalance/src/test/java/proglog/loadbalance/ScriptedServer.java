@@ -47,17 +47,29 @@ final class ScriptedServer implements AutoCloseable {
     /// The same at the port of an earlier one.
     static ScriptedServer start(int port) {
         Word word = new Word();
-        return start(port, word, Optional.of(word));
+        return start(port, word, Optional.of(word), new InMemoryLog(), 0);
+    }
+
+    /// The same with the records of `log`, which it closes.
+    static ScriptedServer start(CommitLog log) {
+        return start(0, log, 0);
+    }
+
+    /// The same at `port`, and with an id of the log.
+    static ScriptedServer start(int port, CommitLog log, long logId) {
+        Word word = new Word();
+        return start(port, word, Optional.of(word), log, logId);
     }
 
     /// A server without the stream, as in chapter 8.
     static ScriptedServer startOld() {
-        return start(0, new Word(), Optional.empty());
+        return start(0, new Word(), Optional.empty(), new InMemoryLog(), 0);
     }
 
-    private static ScriptedServer start(int port, Word word, Optional<BindableService> service) {
-        CommitLog log = new InMemoryLog();
-        LogServer.Builder builder = LogServer.builder().serve(new LogService(log, word::servers));
+    private static ScriptedServer start(
+            int port, Word word, Optional<BindableService> service, CommitLog log, long logId) {
+        LogServer.Builder builder =
+                LogServer.builder().identify(() -> logId).serve(new LogService(log, word::servers));
         service.ifPresent(builder::serve);
         try {
             return new ScriptedServer(builder.start(new InetSocketAddress(HERE, port)), word, log);

@@ -1,0 +1,177 @@
+package proglog.loadbalance;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import proglog.CommitLogException;
+import proglog.CorruptLogException;
+import proglog.Deadline;
+import proglog.LogCursor;
+import proglog.LogRecord;
+import proglog.LogUnavailableException;
+import proglog.grpc.LogReplacedException;
+import proglog.grpc.NotPermittedException;
+import proglog.grpc.RemoteLog;
+
+/// Opens the streams of one [ResumingCursor], and decides which of their failures another server
+/// may mend: those reach the cursor as a plain [LogUnavailableException]. For one thread only.
+///
+/// A later stream begins with the record that was read last. If that is not the same any more, the
+/// log has lost records and given their offsets to others, even if its id does not say so.
+final class ConsumerStreams {
+
+    /// Certificates are replaced one file after the other, so a short refusal is no lasting one.
+    private static final Duration REFUSAL_PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration CHECK_PERIOD = Duration.ofMillis(500);
+
+    private final RemoteLog log;
+    private final Duration refusalPatience;
+    private final Detour detour = new Detour();
+    private final StallWatch stalls;
+    private @Nullable Instant lastTime; // of the record before the next one; null if not known
+    private Optional<Deadline> refusedUntil = Optional.empty(); // while TLS is refused
+
+    ConsumerStreams(RemoteLog log) {
+        this(log, REFUSAL_PATIENCE);
+    }
+
+    ConsumerStreams(RemoteLog log, Duration refusalPatience) {
+        this.log = log;
+        this.refusalPatience = refusalPatience;
+        this.stalls = new StallWatch(log, detour);
+    }
+
+    /// A stream from `offset` on, which follows the last record of the stream before. Never blocks.
+    LogCursor open(long offset) {
+        boolean rereads = lastTime != null;
+        long first = rereads ? offset - 1 : offset;
+        stalls.restart();
+        return new CheckedStream(detour.call(() -> log.stream(first)), first, rereads);
+    }
+
+    /// The failure of a consumer whose last record, at `offset`, is not in the log any more.
+    static LogReplacedException replaced(long offset, String how) {
+        return new LogReplacedException(
+                ("the record at offset %s, which this consumer has read, %s: the cluster was"
+                                + " restored, recovered or made anew; start the consumer again")
+                        .formatted(offset, how));
+    }
+
+    private CommitLogException judge(CommitLogException failure, boolean isRereading) {
+        if (TlsRefusal.isIn(failure)) {
+            return refused(failure);
+        }
+        refusedUntil = Optional.empty();
+        if (isRereading && !(failure instanceof LogUnavailableException)) {
+            lastTime = null; // deleted or damaged, and the reader does not need it
+            return new LogUnavailableException("the last record cannot be read again", failure);
+        }
+        detour.avoidServerOf(detour);
+        return failure instanceof CorruptLogException && detour.hasOthers()
+                ? new LogUnavailableException(String.valueOf(failure.getMessage()), failure)
+                : failure;
+    }
+
+    private CommitLogException refused(CommitLogException failure) {
+        Deadline until = refusedUntil.orElseGet(() -> Deadline.after(refusalPatience));
+        refusedUntil = Optional.of(until);
+        return until.hasPassed()
+                ? new NotPermittedException(
+                        "a certificate is not accepted; check whether it has expired, and its"
+                                + " authority: "
+                                + failure.getMessage(),
+                        failure)
+                : failure;
+    }
+
+    /// One stream. Once it has failed, it fails the same way again.
+    private final class CheckedStream implements LogCursor {
+
+        private final LogCursor stream;
+        private long offset; // of the stream's next record
+        private boolean isRereading;
+        private boolean hasAdvanced;
+        private @Nullable LogRecord ahead;
+        private @Nullable CommitLogException failure;
+
+        CheckedStream(LogCursor stream, long offset, boolean isRereading) {
+            this.stream = stream;
+            this.offset = offset;
+            this.isRereading = isRereading;
+        }
+
+        @Override
+        public LogRecord next() throws InterruptedException {
+            while (ahead == null) {
+                if (failure != null) {
+                    throw failure;
+                }
+                fetch(CHECK_PERIOD);
+            }
+            LogRecord record = ahead;
+            ahead = null;
+            lastTime = record.appendedAt();
+            if (!hasAdvanced) {
+                hasAdvanced = true;
+                stalls.advanced();
+                detour.clear();
+            }
+            return record;
+        }
+
+        @Override
+        public Optional<LogRecord> poll(Duration wait) throws InterruptedException {
+            Deadline deadline = Deadline.after(wait);
+            while (!isReady()) {
+                if (deadline.hasPassed()) {
+                    return Optional.empty();
+                }
+                fetch(Duration.ofNanos(deadline.atMost(CHECK_PERIOD).remainingNanos()));
+            }
+            return Optional.of(next());
+        }
+
+        @Override
+        public boolean isReady() {
+            try {
+                if (ahead == null && failure == null) {
+                    fetch(Duration.ZERO);
+                }
+                return ahead != null || failure != null;
+            } catch (InterruptedException interrupt) {
+                Thread.currentThread().interrupt();
+                return true; // next fails at once
+            }
+        }
+
+        private void fetch(Duration wait) throws InterruptedException {
+            try {
+                Optional<LogRecord> next = stream.poll(wait);
+                if (next.isPresent()) {
+                    take(next.get());
+                } else {
+                    stalls.check(offset, isRereading);
+                }
+            } catch (CommitLogException ended) {
+                failure = judge(ended, isRereading);
+            }
+        }
+
+        private void take(LogRecord record) {
+            offset++;
+            if (!isRereading) {
+                ahead = record;
+            } else if (!record.appendedAt().equals(lastTime)) {
+                throw replaced(record.offset(), "is another one now");
+            }
+            isRereading = false;
+        }
+
+        @Override
+        public void close() {
+            stream.close();
+        }
+    }
+}
