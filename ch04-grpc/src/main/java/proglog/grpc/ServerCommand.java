@@ -2,6 +2,7 @@ package proglog.grpc;
 
 import java.io.IOException;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
@@ -39,12 +40,25 @@ public abstract class ServerCommand implements Callable<Integer> {
         try {
             start(parts);
             Runtime.getRuntime()
-                    .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(parts::close));
+                    .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(() -> stop(parts)));
             return ExitCode.OK;
         } catch (IllegalArgumentException failure) {
             return giveUp(parts, failure, ExitCode.USAGE);
         } catch (IOException | CommitLogException failure) {
             return giveUp(parts, failure, ExitCode.SOFTWARE);
+        }
+    }
+
+    // The process ends even if a part hangs, for example with its disk.
+    private static void stop(Parts parts) {
+        try {
+            var _ =
+                    Thread.ofPlatform()
+                            .name("close")
+                            .start(parts::close)
+                            .join(Duration.ofSeconds(30));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

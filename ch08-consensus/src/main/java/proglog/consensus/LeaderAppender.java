@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import proglog.Batch;
@@ -53,8 +54,8 @@ public final class LeaderAppender {
     }
 
     /// Proposes `batch`, if this node leads. Completes when it is committed, and this node can read
-    /// the records or has stopped leading. Unlike [ReplicatedLog#submit], it neither routes nor
-    /// retries.
+    /// the records, has stopped leading or has waited for its disk with all its patience. Unlike
+    /// [ReplicatedLog#submit], it neither routes nor retries.
     public CompletableFuture<Acknowledged> submit(Batch batch) {
         return submit(batch, consensus.leadership().term());
     }
@@ -141,7 +142,11 @@ public final class LeaderAppender {
     private CompletableFuture<Acknowledged> whenReadable(Acknowledged done) {
         CompletableFuture<Acknowledged> readable = new CompletableFuture<>();
         records.whenReadable(done.offsets().next(), () -> readable.complete(done));
-        return readable;
+        // The batch is committed, so it may be acknowledged even if this node's disk hangs.
+        return readable.isDone()
+                ? readable
+                : readable.completeOnTimeout(
+                        done, config.patience().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /// Whether the batch with `sequence` is too old for a duplicate to be detected.

@@ -70,6 +70,19 @@ final class LeaderAppenderTest {
     }
 
     @Test
+    void acknowledgesACommittedBatchWhenThisDiskNeverHasIt() {
+        ReplicatedLogConfig impatient =
+                ReplicatedLogConfig.of(ScriptedConsensus.SELF, Path.of(""))
+                        .withPatience(Duration.ofMillis(1));
+        CompletableFuture<Acknowledged> done =
+                new LeaderAppender(consensus, machine, records, impatient).submit(batch("a"));
+
+        consensus.commitUnstored();
+
+        assertThat(await(done).offsets()).isEqualTo(new OffsetRange(0, 1));
+    }
+
+    @Test
     void answersOnlyWhenThisNodeCanReadTheRecord() {
         CompletableFuture<Acknowledged> done = proposals.submit(batch("a"));
 

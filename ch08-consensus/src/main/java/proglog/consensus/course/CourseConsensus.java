@@ -21,6 +21,7 @@ import proglog.consensus.Leadership;
 import proglog.consensus.NotLeaderException;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StateMachine;
+import proglog.consensus.engine.Watchdog;
 import proglog.raft.Raft;
 import proglog.storage.SegmentedLogConfig;
 
@@ -36,8 +37,10 @@ public final class CourseConsensus<R> implements Consensus<R> {
 
     private final CourseNode<R> node;
     private final CallerDuties<R> duties;
+    private final Watchdog watchdog;
 
-    private CourseConsensus(CourseNode<R> node) {
+    private CourseConsensus(CourseNode<R> node, Duration electionTimeout) {
+        this.watchdog = new Watchdog(electionTimeout, new CourseGuard(this, node));
         this.node = node;
         this.duties = node.duties();
     }
@@ -53,7 +56,12 @@ public final class CourseConsensus<R> implements Consensus<R> {
 
             @Override
             public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return new CourseConsensus<>(CourseNode.start(sized(config), network, machine));
+                var started =
+                        new CourseConsensus<>(
+                                CourseNode.start(sized(config), network, machine),
+                                config.electionTimeout());
+                started.watchdog.start();
+                return started;
             }
 
             @Override
@@ -196,7 +204,7 @@ public final class CourseConsensus<R> implements Consensus<R> {
 
     @Override
     public Optional<String> obstacle() {
-        return node.store().obstacle();
+        return node.store().obstacle().or(watchdog::obstacle);
     }
 
     /// Empty: the state machine stores what it needs.
@@ -207,6 +215,7 @@ public final class CourseConsensus<R> implements Consensus<R> {
 
     @Override
     public void close() {
+        watchdog.close();
         node.close();
     }
 }

@@ -114,6 +114,10 @@ final class CourseNode<R> implements AutoCloseable {
         return duties;
     }
 
+    RaftThread thread() {
+        return thread;
+    }
+
     OutputStore store() {
         return store;
     }

@@ -1,8 +1,10 @@
 package proglog.consensus.course;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import proglog.raft.Output;
 import proglog.raft.Raft;
@@ -36,6 +38,9 @@ final class RaftThread implements AutoCloseable {
         void stopped();
     }
 
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+    private final AtomicBoolean hasStepped = new AtomicBoolean();
     private final Raft raft;
     private final RaftInputs inputs;
     private final PeerMessages peers;
@@ -95,6 +100,7 @@ final class RaftThread implements AutoCloseable {
 
     // All that came meanwhile shares one output: one message to each follower, and one sync.
     private void step(Optional<Consumer<Raft>> first) throws IOException {
+        hasStepped.set(true);
         setClock();
         raft.tick(nowMillis());
         for (Optional<Consumer<Raft>> next = first; next.isPresent(); next = inputs.next()) {
@@ -118,13 +124,18 @@ final class RaftThread implements AutoCloseable {
         lastNanos = now;
     }
 
-    /// Returns when it has stopped.
+    /// Whether it has begun a step since the last time this was asked. For one thread.
+    boolean hasStepped() {
+        return hasStepped.getAndSet(false);
+    }
+
+    /// Returns when it has stopped, or after some time if its disk hangs.
     @Override
     public void close() {
         isClosed = true;
         inputs.add(_ -> {});
         try {
-            thread.join();
+            var _ = thread.join(STOP_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -54,10 +54,12 @@ final class RejoinService implements BindableService {
                 .addMethod(
                         RejoinCall.TAKES_PART.method(),
                         ServerCalls.asyncUnaryCall((_, response) ->
-                                respond(
-                                        () -> String.valueOf(fence.awaitLifted(FENCE_TIMEOUT)),
-                                        response)))
+                                respond(() -> String.valueOf(takesPart()), response)))
                 .build();
+    }
+
+    private boolean takesPart() throws InterruptedException {
+        return fence.awaitLifted(FENCE_TIMEOUT) && consensus.obstacle().isEmpty();
     }
 
     private interface Answer {

@@ -78,8 +78,8 @@ public interface Consensus<R> extends AutoCloseable {
         return new CompletableFuture<>();
     }
 
-    /// Why this node's disk accepts no writes now, such as that it is full; empty while it does.
-    /// The node recovers by itself.
+    /// Why this node stores nothing now: its disk is full or hangs, or it leads and commits
+    /// nothing. Empty while it is well. The node recovers by itself, or it fails.
     default Optional<String> obstacle() {
         return Optional.empty();
     }

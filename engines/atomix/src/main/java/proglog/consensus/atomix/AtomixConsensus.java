@@ -27,6 +27,7 @@ import proglog.consensus.NotLeaderException;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StateMachine;
 import proglog.consensus.atomix.Envelope.Kind;
+import proglog.consensus.engine.Watchdog;
 
 /// [Consensus] by Atomix's Raft, repaired where it breaks Raft's guarantees. It does not lend its
 /// log. For many threads.
@@ -37,8 +38,10 @@ public final class AtomixConsensus<R> implements Consensus<R> {
     private final AtomixNode<R> node;
     private final NodeParts<R> parts;
     private final VoterChanges changes;
+    private final Watchdog watchdog;
 
-    private AtomixConsensus(AtomixNode<R> node) {
+    private AtomixConsensus(AtomixNode<R> node, Duration electionTimeout) {
+        this.watchdog = new Watchdog(electionTimeout, new AtomixGuard(this, node));
         this.node = node;
         this.parts = node.parts();
         this.changes = new VoterChanges(parts);
@@ -74,8 +77,12 @@ public final class AtomixConsensus<R> implements Consensus<R> {
 
             @Override
             public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return new AtomixConsensus<>(
-                        AtomixNode.start(config, network, machine, disk, durability));
+                var started =
+                        new AtomixConsensus<>(
+                                AtomixNode.start(config, network, machine, disk, durability),
+                                config.electionTimeout());
+                started.watchdog.start();
+                return started;
             }
         };
     }
@@ -224,6 +231,11 @@ public final class AtomixConsensus<R> implements Consensus<R> {
         return node.failure();
     }
 
+    @Override
+    public Optional<String> obstacle() {
+        return watchdog.obstacle();
+    }
+
     /// Empty: Atomix's log cannot be read from outside.
     @Override
     public Optional<CommandLog> commands() {
@@ -236,6 +248,7 @@ public final class AtomixConsensus<R> implements Consensus<R> {
 
     @Override
     public void close() {
+        watchdog.close();
         node.close();
     }
 }

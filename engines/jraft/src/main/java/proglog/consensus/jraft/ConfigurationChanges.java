@@ -3,8 +3,8 @@ package proglog.consensus.jraft;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
@@ -29,7 +31,7 @@ final class ConfigurationChanges {
     private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final JRaftNode raft;
-    private final NodeImpl node;
+    private final LockedNode node;
     private final NodeDirectory nodeDirectory;
     private final LeadershipTracker leadership;
     private final JRaftErrors errors;
@@ -43,7 +45,7 @@ final class ConfigurationChanges {
     }
 
     List<ClusterNode> nodes() {
-        return node.getCurrentConf().getPeers().stream()
+        return node.voters().getPeers().stream()
                 .map(nodeDirectory::at)
                 .sorted(Comparator.comparing(ClusterNode::name))
                 .toList();
@@ -56,7 +58,7 @@ final class ConfigurationChanges {
         PeerId peer = JRaftOptions.peer(voter);
         List<RaftEntry> noted = raft.log().configurations();
         if (noted.isEmpty()) { // the configuration is in a snapshot
-            return node.getCurrentConf().contains(peer);
+            return node.voters().contains(peer);
         }
         ConfigurationEntry last = EntryCodec.configuration(noted.getLast());
         return last.isStable()
@@ -65,7 +67,7 @@ final class ConfigurationChanges {
     }
 
     private Optional<PeerId> peer(String name) {
-        return node.getCurrentConf().getPeers().stream()
+        return node.voters().getPeers().stream()
                 .filter(peer -> nodeDirectory.at(peer).name().equals(name))
                 .findFirst();
     }
@@ -90,17 +92,21 @@ final class ConfigurationChanges {
             return refused(
                     "%s at %s cannot be reached".formatted(added.name(), added.raftAddress()));
         }
-        Configuration voters = new Configuration(node.getCurrentConf());
-        if (!voters.contains(peer)) { // JRaft would count it twice
-            voters.addPeer(peer);
-        }
-        CompletableFuture<Void> changed = change("give %s a vote".formatted(added.name()), voters);
-        MissedCatchUp.watch(raft, peer, changed);
+        CompletableFuture<Void> changed =
+                change(
+                        "give %s a vote".formatted(added.name()),
+                        voters -> {
+                            if (!voters.contains(peer)) { // JRaft would count it twice
+                                voters.addPeer(peer);
+                            }
+                        });
+        CatchUpWatch watch = CatchUpWatch.start(raft, peer, changed);
         return attempts == 1
                 ? changed
                 : changed.exceptionallyComposeAsync(
                         failure ->
                                 leadership.current().isSelf()
+                                                && !watch.hasGivenUp()
                                                 && failure instanceof LogUnavailableException
                                         ? addReached(added, peer, attempts - 1)
                                         : CompletableFuture.failedFuture(failure),
@@ -110,37 +116,60 @@ final class ConfigurationChanges {
     // A change of its own, so that any majority before it and any majority after it share a node
     // (section 4.1 of Raft's dissertation).
     private CompletableFuture<Void> removeFormer(ClusterNode added) {
-        Configuration voters = new Configuration(node.getCurrentConf());
-        voters.getPeers()
-                .removeIf(peer -> {
-                    ClusterNode other = nodeDirectory.at(peer);
-                    return other.name().equals(added.name()) && !other.equals(added);
-                });
-        return change("remove the former address of %s".formatted(added.name()), voters);
+        return change(
+                "remove the former address of %s".formatted(added.name()),
+                voters ->
+                        voters.getPeers()
+                                .removeIf(peer -> {
+                                    ClusterNode other = nodeDirectory.at(peer);
+                                    return other.name().equals(added.name())
+                                            && !other.equals(added);
+                                }));
     }
 
     CompletableFuture<Void> remove(String name) {
         if (!leadership.current().isSelf()) {
             return CompletableFuture.failedFuture(errors.notLeader());
         }
-        Configuration voters = new Configuration(node.getCurrentConf());
         // Removing a non-voter changes nothing. It is submitted all the same: JRaft rejects it
         // while another change is pending.
-        peer(name).ifPresent(voters::removePeer);
-        if (voters.isEmpty()) {
+        if (peer(name).isPresent() && node.voters().size() == 1) {
             return refused(name + " is the only voter");
         }
-        return change("remove the vote of %s".formatted(name), voters);
+        return change(
+                "remove the vote of %s".formatted(name),
+                voters -> peer(name).ifPresent(voters::removePeer));
     }
 
     private static CompletableFuture<Void> refused(String reason) {
         return CompletableFuture.failedFuture(new LogUnavailableException(reason));
     }
 
-    private CompletableFuture<Void> change(String what, Configuration voters) {
+    // The voters are read and changed under one lock, so that no other change is undone.
+    private CompletableFuture<Void> change(String what, Consumer<Configuration> edit) {
         CompletableFuture<Void> result = pending(what, CATCH_UP_TIMEOUT_NANOS);
-        node.changePeers(voters, status -> end(result, what, status));
+        begin(
+                result,
+                what,
+                () -> {
+                    Configuration voters = new Configuration(node.getCurrentConf());
+                    edit.accept(voters);
+                    if (voters.isEmpty()) {
+                        return new Status(RaftError.EINVAL, "no voter would be left");
+                    }
+                    node.changePeers(voters, status -> end(result, what, status));
+                    return Status.OK();
+                });
         return result;
+    }
+
+    private void begin(CompletableFuture<Void> result, String what, Supplier<Status> step) {
+        Status begun =
+                node.change(step)
+                        .orElseGet(() -> new Status(RaftError.EBUSY, "Raft does not answer"));
+        if (!begun.isOk()) {
+            end(result, what, begun);
+        }
     }
 
     private CompletableFuture<Void> pending(String what, long timeoutNanos) {
@@ -185,10 +214,7 @@ final class ConfigurationChanges {
                     }
                 });
         var _ = result.whenComplete((_, _) -> registration.close());
-        Status begun = node.transferLeadershipTo(successor.get());
-        if (!begun.isOk()) {
-            end(result, what, begun);
-        }
+        begin(result, what, () -> node.transferLeadershipTo(successor.get()));
         return result;
     }
 }

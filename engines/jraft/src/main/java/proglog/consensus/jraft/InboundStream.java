@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -47,8 +48,11 @@ final class InboundStream implements StreamObserver<RpcFrame>, Connection {
 
     @Override
     public void onNext(RpcFrame request) {
+        Optional<Message> refusal = server.refusal(request.message());
         try {
-            if (request.message() instanceof AppendEntriesRequest entries) {
+            if (refusal.isPresent()) {
+                answer(new RpcFrame(request.id(), refusal.get()));
+            } else if (request.message() instanceof AppendEntriesRequest entries) {
                 // One thread handles the entries of a leader, in order.
                 handle(
                         appends,

@@ -18,6 +18,7 @@ import proglog.consensus.Leadership;
 import proglog.consensus.Measure;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StateMachine;
+import proglog.consensus.engine.Watchdog;
 
 /// The default engine: SOFAJRaft over our own log, vote store, snapshots and network. For many
 /// threads.
@@ -102,12 +103,17 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                         raft.leadership(),
                         snapshots,
                         raft));
+        ConfigurationChanges voters = new ConfigurationChanges(raft);
+        JRaftStats stats = new JRaftStats(raft, snapshots);
+        raft.guard(
+                new Watchdog(
+                        config.electionTimeout(), new NodeGuard(raft, stats, voters, snapshots)));
         return new JRaftConsensus<>(
                 raft,
-                new ConfigurationChanges(raft),
+                voters,
                 new ReadIndexRequests(raft),
                 scheduler,
-                new JRaftStats(raft, snapshots),
+                stats,
                 expiry(config, raft, room, scheduler, snapshots));
     }
 
@@ -225,7 +231,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
 
     @Override
     public Optional<String> obstacle() {
-        return raft.log().retry().obstacle();
+        return raft.obstacle();
     }
 
     @Override

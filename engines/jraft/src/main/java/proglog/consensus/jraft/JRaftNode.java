@@ -2,14 +2,15 @@ package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.StateMachine;
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
+import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Bytes;
+import proglog.CommitLogException;
 import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
@@ -29,6 +32,7 @@ import proglog.consensus.Measure;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.engine.PendingRequests;
+import proglog.consensus.engine.Watchdog;
 import proglog.storage.DurableFiles;
 
 /// A JRaft node with its log, its votes and its connections, which it opens and closes in order.
@@ -36,9 +40,11 @@ import proglog.storage.DurableFiles;
 final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(JRaftNode.class);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(3);
     private static final long COMMAND_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final NodeImpl node;
+    private final LockedNode node;
     private final NodeOptions options;
     private final VoterConnections connections;
     private final RaftLog log;
@@ -52,11 +58,12 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final LeadershipTracker leadership;
     private final JRaftErrors errors;
     private final AtomicBoolean isClosed = new AtomicBoolean();
-    private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final NodeFailure failure;
+    private volatile Optional<Watchdog> watchdog = Optional.empty(); // set once, by guard
 
     private JRaftNode(
-            NodeImpl node,
-            NodeOptions options,
+            LockedNode node,
+            JRaftOptions options,
             PeerNetwork network,
             RaftLog log,
             StableStore votes,
@@ -68,7 +75,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.votes = votes;
         this.snapshotLinks =
                 new SnapshotLinks(JRaftOptions.snapshots(config.directory()), this::cannotSend);
-        this.server = PeerRpcServer.create(log);
+        this.failure = new NodeFailure(this, config.directory());
+        Isolation isolation = new Isolation(this::isIsolated, this::obstacle);
+        options.isolation(isolation);
+        this.server = PeerRpcServer.create(log, isolation);
         this.nodeDirectory = new NodeDirectory(config.founders());
         this.leadership = new LeadershipTracker(nodeDirectory);
         this.errors = new JRaftErrors(config.self().name(), leadership);
@@ -94,10 +104,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                         InstantSource.system(),
                         config.disk());
         try {
-            NodeOptions options = JRaftOptions.of(config, network, log);
+            StartCheck.requireSound(config.directory(), log);
+            JRaftOptions options = JRaftOptions.of(config, network, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
-            NodeImpl node = new NodeImpl(network.clusterId(), self);
+            LockedNode node = new LockedNode(network.clusterId(), self);
             JRaftNode opened = new JRaftNode(node, options, network, log, votes, config);
             options.setServiceFactory(
                     new JRaftStorageFactory(log, votes, self.getEndpoint(), opened.snapshotLinks));
@@ -112,13 +123,46 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     void start(StateMachine applier) throws IOException {
         options.setFsm(applier);
         NodeManager.getInstance().addAddress(self().getEndpoint());
-        if (!node.init(options)) {
+        try {
+            init();
+        } catch (IOException | RuntimeException e) {
             close();
-            throw new IOException(
-                    "Raft does not start: " + failure.getNow("its own messages say why"));
+            // JRaft hides the reason.
+            if (log.failure().getNow(e) instanceof CommitLogException known) {
+                throw known;
+            }
+            throw e;
         }
+        var _ = log.failure().thenAccept(failure::fail);
         connections.start();
         log.retry().onObstacle(this::yieldLeadership);
+    }
+
+    private void init() throws IOException {
+        if (!node.init(options)) {
+            throw new IOException(
+                    "Raft does not start: " + failure().getNow("its own messages say why"));
+        }
+    }
+
+    /// Starts `guard`, which this node heeds and closes.
+    void guard(Watchdog guard) {
+        watchdog = Optional.of(guard);
+        guard.start();
+    }
+
+    /// Why this node stores nothing now; empty while it does.
+    Optional<String> obstacle() {
+        return log.retry().obstacle().or(() -> watchdog.flatMap(Watchdog::obstacle));
+    }
+
+    /// Whether a call may wait for long for the locks of JRaft's replicators.
+    boolean isStuck() {
+        return watchdog.flatMap(Watchdog::obstacle).isPresent();
+    }
+
+    private boolean isIsolated() {
+        return hasFailed() || watchdog.filter(Watchdog::isIsolated).isPresent();
     }
 
     /// Replicates `command`, if this node leads in `term`.
@@ -127,7 +171,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         if (!now.isSelf() || now.term() != term) {
             return CompletableFuture.failedFuture(errors.notLeader());
         }
-        Optional<String> obstacle = log.retry().obstacle();
+        Optional<String> obstacle = obstacle();
         if (obstacle.isPresent()) {
             return CompletableFuture.failedFuture(new LogUnavailableException(obstacle.get()));
         }
@@ -172,7 +216,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     // A leader whose disk accepts no writes acknowledges nothing. Another node can.
     private void yieldLeadership() {
-        if (leadership.current().isSelf() && node.getCurrentConf().size() > 1) {
+        if (leadership.current().isSelf() && node.voters().size() > 1) {
             Thread.ofVirtual()
                     .name("yield-leadership")
                     .start(() -> node.transferLeadershipTo(PeerId.ANY_PEER));
@@ -202,20 +246,22 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     @Override
     public void failed(RaftException failed) {
-        if (!isClosed.get()) {
-            failure.complete(
-                    log.lastFailure().orElseGet(() -> String.valueOf(failed.getMessage())));
-        }
+        failure.fail(log.failure().getNow(failed));
         pending.leadershipLost();
     }
 
+    /// Makes this node take part no more.
+    void fail(String reason) {
+        failure.fail(reason);
+    }
+
     boolean hasFailed() {
-        return failure.isDone();
+        return failure().isDone();
     }
 
     /// Completes with the reason when the node stops taking part.
     CompletableFuture<String> failure() {
-        return failure;
+        return failure.reason();
     }
 
     /// Whether it has failed or is closed.
@@ -231,12 +277,22 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                 : Optional.empty();
     }
 
+    /// For how long a follower that `isMeant` may store nothing, because of what it is being sent.
+    Duration patience(Predicate<Endpoint> isMeant) {
+        return calls().map(calls -> calls.patience(isMeant, server.fetchedNanos()))
+                .orElse(Duration.ZERO);
+    }
+
     /// The latest term that the node has voted in or heard of.
     long term() {
         return votes.getTerm();
     }
 
-    NodeImpl node() {
+    StableStore votes() {
+        return votes;
+    }
+
+    LockedNode node() {
         return node;
     }
 
@@ -277,14 +333,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
+        watchdog.ifPresent(Watchdog::close);
         connections.close();
         log.retry().stop(); // JRaft's shutdown waits for pending writes
-        node.shutdown(_ -> {});
-        try {
-            node.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        node.stop(hasFailed() ? FAILED_STOP_TIMEOUT : STOP_TIMEOUT);
         NodeManager.getInstance().removeAddress(self().getEndpoint());
         server.close();
         commitNotifier.close();

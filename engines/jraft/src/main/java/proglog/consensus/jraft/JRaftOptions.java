@@ -27,6 +27,7 @@ final class JRaftOptions extends NodeOptions {
     private final PeerNetwork network;
     private final RaftLog log;
     private final CatchUpMargin catchUpMargin;
+    private Isolation isolation = Isolation.NONE; // set before the node starts
 
     private JRaftOptions(PeerNetwork network, RaftLog log, int electionMillis) {
         this.network = network;
@@ -125,6 +126,14 @@ final class JRaftOptions extends NodeOptions {
 
     PeerNetwork network() {
         return network;
+    }
+
+    Isolation isolation() {
+        return isolation;
+    }
+
+    void isolation(Isolation isolation) {
+        this.isolation = isolation;
     }
 
     CatchUpMargin catchUpMargin() {

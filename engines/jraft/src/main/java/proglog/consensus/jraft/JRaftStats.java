@@ -1,6 +1,5 @@
 package proglog.consensus.jraft;
 
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,7 +12,7 @@ import proglog.consensus.ConsensusStats.Role;
 final class JRaftStats {
 
     private final JRaftNode raft;
-    private final NodeImpl node;
+    private final LockedNode node;
     private final StateSnapshots<?> snapshots;
     private final AtomicLong committed = new AtomicLong(); // a failed node does not answer any more
     private final AtomicLong applied = new AtomicLong();
@@ -24,41 +23,60 @@ final class JRaftStats {
         this.snapshots = snapshots;
     }
 
+    /// The figures, without a long wait for JRaft's locks: some may be old.
     ConsensusStats current() {
+        boolean isFresh = node.read(this::askIndexes).isPresent();
+        return figures(isFresh && !raft.isStuck());
+    }
+
+    /// The figures of now, for however long JRaft's locks take.
+    ConsensusStats read() {
+        return figures(askIndexes());
+    }
+
+    private boolean askIndexes() {
+        ask(committed, node::getLastCommittedIndex);
+        ask(applied, node::getLastAppliedLogIndex);
+        return true;
+    }
+
+    private ConsensusStats figures(boolean withLag) {
         Role role = role();
         return new ConsensusStats(
                 role,
                 Math.max(raft.term(), raft.leadership().current().term()),
-                ask(committed, node::getLastCommittedIndex),
-                ask(applied, node::getLastAppliedLogIndex),
+                committed.get(),
+                applied.get(),
                 raft.log().firstIndex(),
                 raft.log().nextIndex() - 1,
                 snapshots.index(),
-                role == Role.LEADER ? lag() : Map.of());
+                role == Role.LEADER && withLag ? lag() : Map.of());
     }
 
     private Role role() {
+        if (raft.hasFailed()) {
+            return Role.FAILED;
+        }
         return switch (node.getNodeState()) {
             case STATE_LEADER, STATE_TRANSFERRING -> Role.LEADER;
             case STATE_CANDIDATE -> Role.CANDIDATE;
             case STATE_ERROR -> Role.FAILED;
-            default -> raft.hasFailed() ? Role.FAILED : Role.FOLLOWER;
+            default -> Role.FOLLOWER;
         };
     }
 
-    private static long ask(AtomicLong known, LongSupplier question) {
+    private static void ask(AtomicLong known, LongSupplier question) {
         try {
             known.set(question.getAsLong());
         } catch (IllegalStateException _) {
             // the node is stopped, or has failed
         }
-        return known.get();
     }
 
     private Map<String, Long> lag() {
         Map<String, Long> lag = new HashMap<>();
         long next = raft.log().nextIndex();
-        for (PeerId peer : node.getCurrentConf().getPeers()) {
+        for (PeerId peer : node.voters().getPeers()) {
             if (!peer.equals(node.getServerId())) {
                 long held = raft.calls().map(calls -> calls.nextIndex(peer)).orElse(0L);
                 // JRaft returns 0 while the node has not answered yet.

@@ -15,7 +15,8 @@ final class LeadershipTracker {
 
     private final NodeDirectory nodeDirectory;
     private final CurrentLeadership told = new CurrentLeadership();
-    private Optional<PeerId> leader = Optional.empty(); // by the thread that applies entries
+    private volatile Optional<PeerId> leader = Optional.empty(); // written under this
+    private boolean hasEnded; // guarded by this
 
     LeadershipTracker(NodeDirectory nodeDirectory) {
         this.nodeDirectory = nodeDirectory;
@@ -41,7 +42,16 @@ final class LeadershipTracker {
         told.nodesChanged();
     }
 
-    private void update(long term, Optional<PeerId> peer, boolean isSelf) {
+    /// The node has failed, and knows of no leader from now on. Any thread may call it.
+    synchronized void end() {
+        clearLeader(current().term());
+        hasEnded = true;
+    }
+
+    private synchronized void update(long term, Optional<PeerId> peer, boolean isSelf) {
+        if (hasEnded) {
+            return;
+        }
         leader = peer;
         told.changeTo(
                 new Leadership(

@@ -93,7 +93,7 @@ public record NodeFiles(Path directory) {
         return names;
     }
 
-    private Optional<Path> lastSnapshot() throws IOException {
+    Optional<Path> lastSnapshot() throws IOException {
         Path snapshots = directory.resolve("snapshots");
         if (!Files.isDirectory(snapshots)) {
             return Optional.empty();

@@ -64,6 +64,16 @@ final class PeerClient {
         }
     }
 
+    /// For how long the other node may store nothing, because of what it is being sent: the time of
+    /// the entries in flight on a slow link, and for a snapshot the time that it was fetched for
+    /// and as much again, in which the node checks it.
+    ///
+    /// @param fetchedNanos when a piece of a snapshot was last fetched
+    long patienceNanos(long fetchedNanos) {
+        long fetching = control.snapshotSentNanos().map(sent -> fetchedNanos - sent).orElse(0L);
+        return append.transferNanos() + 2 * Math.max(0, fetching);
+    }
+
     private boolean isIdle() {
         return append.isIdle() && control.isIdle();
     }

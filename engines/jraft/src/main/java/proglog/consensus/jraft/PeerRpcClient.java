@@ -16,6 +16,7 @@ import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
 
@@ -34,16 +36,19 @@ final class PeerRpcClient implements RpcClient {
 
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final FollowerProgress progress = new FollowerProgress();
+    private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
     private final CatchUpThrottle throttle = new CatchUpThrottle(System.nanoTime());
     private final ScheduledExecutorService sweeper =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("raft-rpc-timeout").factory());
     private volatile Optional<PeerNetwork> network = Optional.empty(); // set once, by init
+    private volatile Isolation isolation = Isolation.NONE; // set once, by init
     private volatile Optional<ReplicatorGroup> replicators = Optional.empty(); // set once
 
     @Override
     public boolean init(RpcOptions options) {
         network = Optional.of(((JRaftOptions) options).network());
+        isolation = ((JRaftOptions) options).isolation();
         var _ =
                 sweeper.scheduleAtFixedRate(
                         this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
@@ -85,6 +90,22 @@ final class PeerRpcClient implements RpcClient {
                                 nextIndex(peer),
                                 isSending,
                                 now));
+    }
+
+    /// For how long a follower that `isMeant` may store nothing: see [PeerClient#patienceNanos].
+    Duration patience(Predicate<Endpoint> isMeant, long fetchedNanos) {
+        return Duration.ofNanos(
+                peers.entrySet().stream()
+                        .filter(peer -> isMeant.test(peer.getKey()))
+                        .mapToLong(peer -> peer.getValue().patienceNanos(fetchedNanos))
+                        .max()
+                        .orElse(0));
+    }
+
+    /// Fails all calls to `peer` until `end` is done.
+    void shun(PeerId peer, CompletableFuture<?> end) {
+        shunned.add(peer.getEndpoint());
+        var _ = end.whenComplete((_, _) -> shunned.remove(peer.getEndpoint()));
     }
 
     private PeerClient peer(Endpoint endpoint) {
@@ -162,6 +183,11 @@ final class PeerRpcClient implements RpcClient {
             InvokeContext context,
             InvokeCallback callback,
             long timeoutMillis) {
+        if (!isolation.sends((Message) request) || shunned.contains(endpoint)) {
+            CallResult.failed(new RemotingException("this node does not call " + endpoint))
+                    .passOn(callback);
+            return;
+        }
         InvokeCallback answer =
                 request instanceof InstallSnapshotRequest offer
                         ? noting(endpoint.toString(), offer, callback)

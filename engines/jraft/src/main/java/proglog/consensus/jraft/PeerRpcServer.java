@@ -1,6 +1,9 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
@@ -11,6 +14,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -25,10 +29,13 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
 
     private final ExecutorService executor;
     private final Map<String, RpcProcessor<?>> processors;
+    private final Isolation isolation;
     private final Set<InboundStream> connections = ConcurrentHashMap.newKeySet();
+    private volatile long fetchedNanos = System.nanoTime(); // written by any thread
 
-    private PeerRpcServer(ExecutorService executor, RaftLog log) {
+    private PeerRpcServer(ExecutorService executor, RaftLog log, Isolation isolation) {
         this.executor = executor;
+        this.isolation = isolation;
         this.processors =
                 Stream.of(
                                 new PingRequestProcessor(executor),
@@ -41,11 +48,11 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
     }
 
     /// Creates the server of the node with `log`.
-    static PeerRpcServer create(RaftLog log) {
+    static PeerRpcServer create(RaftLog log, Isolation isolation) {
         ExecutorService executor =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("raft-rpc-", 0).factory());
-        return new PeerRpcServer(executor, log);
+        return new PeerRpcServer(executor, log, isolation);
     }
 
     // A processor names the class of its requests, which is nested in RpcRequests.
@@ -75,7 +82,26 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
         if (processor == null) {
             throw new IllegalArgumentException(request.name() + " is not a request");
         }
+        if (request.message() instanceof GetFileRequest) {
+            fetchedNanos = System.nanoTime();
+        }
         return (RpcProcessor<Message>) processor;
+    }
+
+    /// The answer to `request`, if this node refuses it.
+    Optional<Message> refusal(Message request) {
+        return isolation
+                .refusal(request)
+                .map(why ->
+                        ErrorResponse.newBuilder()
+                                .setErrorCode(RaftError.EBUSY.getNumber())
+                                .setErrorMsg(why)
+                                .build());
+    }
+
+    /// When another node has last asked for a piece of a snapshot, by [System#nanoTime].
+    long fetchedNanos() {
+        return fetchedNanos;
     }
 
     ExecutorService executor() {

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,6 +38,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final LogFiles files;
     private final StagedLog staged;
     private final WriteRetry retry = new WriteRetry();
+    private final DiskCalls calls = new DiskCalls();
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final Function<Bytes, Measure> measure;
     private final Retention retention;
     private final RetentionClock clock;
@@ -49,7 +52,6 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final ReentrantLock changing = new ReentrantLock(); // held during each change
     private final AtomicLong epoch = new AtomicLong();
     private volatile LogEnd end; // written under changing
-    private volatile Optional<String> lastFailure = Optional.empty(); // written by JRaft's threads
     private volatile long floor = 1; // Raft needs all entries from here on; written under changing
 
     private RaftLog(
@@ -153,14 +155,14 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return retention;
     }
 
-    /// Notes a failure that JRaft reports without its reason.
-    void noteFailure(Throwable cause) {
-        lastFailure = Optional.of(String.valueOf(cause.getMessage()));
+    /// Completes with the first read or change that has failed JRaft.
+    CompletableFuture<Throwable> failure() {
+        return failure;
     }
 
-    /// The reason of the last noted failure.
-    Optional<String> lastFailure() {
-        return lastFailure;
+    /// The reads and changes that have not returned.
+    DiskCalls calls() {
+        return calls;
     }
 
     /// Retries the log's changes while its disk is full.
@@ -326,7 +328,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     /// Reads from the current files.
     <T> T read(Function<SegmentedLog, T> reading) {
-        return files.read(reading);
+        return calls.make(() -> files.read(reading));
     }
 
     /// The entry at `index`, if it is cached.

@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -44,7 +45,8 @@ final class RpcStream {
             long deadline,
             long notBefore,
             int bytes,
-            boolean hasEntries) {}
+            boolean hasEntries,
+            boolean isSnapshot) {}
 
     /// @param onAnswer runs for each answer
     RpcStream(PeerChannel channel, MethodDescriptor<RpcFrame, RpcFrame> method, Runnable onAnswer) {
@@ -76,7 +78,8 @@ final class RpcStream {
                             now + transfer + timeoutNanos,
                             now + pauseNanos,
                             bytes,
-                            RpcFrame.hasEntries(request));
+                            RpcFrame.hasEntries(request),
+                            request instanceof InstallSnapshotRequest);
             long id = ++lastId;
             calls.put(id, call);
             stream.send(new RpcFrame(id, request));
@@ -97,6 +100,16 @@ final class RpcStream {
         var options = CallOptions.DEFAULT.withExecutor(Runnable::run);
         ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), answers);
         return answers;
+    }
+
+    /// How long a slow link takes for the requests in flight.
+    long transferNanos() {
+        return NANOS_PER_BYTE * bytesInFlight.get();
+    }
+
+    /// When the offer of a snapshot that is still in flight was sent.
+    Optional<Long> snapshotSentNanos() {
+        return calls.values().stream().filter(Call::isSnapshot).map(Call::notBefore).findAny();
     }
 
     boolean isIdle() {

@@ -1,20 +1,27 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 
 /// Gives JRaft access to a [RaftLog], whose owner opens and closes it. For many threads.
 ///
 /// JRaft gets failures only as `false` or as a low number, and stops the node then. So this class
-/// logs the reasons.
+/// logs the reasons, and completes [RaftLog#failure].
+///
+/// A read that fails never returns `null`. JRaft would take that for an entry of term 0: a follower
+/// would truncate entries that it has acknowledged, and a leader would hang.
 ///
 /// When JRaft truncates the front of the log, the entries are only released: retention deletes
 /// them. JRaft also does so when an installed snapshot is newer than the log, or contradicts it.
@@ -22,12 +29,21 @@ import proglog.OffsetOutOfRangeException;
 final class SegmentedLogStorage implements LogStorage {
 
     private static final Logger logger = LoggerFactory.getLogger(SegmentedLogStorage.class);
+    private static final Duration READ_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration READ_PAUSE = Duration.ofMillis(50);
 
     private final RaftLog log;
+    private final Duration patience;
     private final StagedLog staged;
     private final ReadCache reads;
 
     SegmentedLogStorage(RaftLog log) {
+        this(log, READ_PATIENCE);
+    }
+
+    /// @param patience for how long a read is tried again, unless it finds damage
+    SegmentedLogStorage(RaftLog log, Duration patience) {
+        this.patience = patience;
         this.log = log;
         this.staged = log.staged();
         this.reads = new ReadCache(log);
@@ -62,13 +78,27 @@ final class SegmentedLogStorage implements LogStorage {
     public @Nullable LogEntry getEntry(long index) {
         log.retention().reads().note(index);
         try {
-            return EntryCodec.toRaft(reads.entry(index));
+            return log.calls().make(() -> EntryCodec.toRaft(readPatiently(index)));
         } catch (OffsetOutOfRangeException _) {
             return null;
         } catch (CommitLogException e) {
+            log.failure().complete(e);
             logger.error("entry {} could not be read", index, e);
-            log.noteFailure(e);
-            return null;
+            throw new LogEntryCorruptedException(e.getMessage(), e);
+        }
+    }
+
+    // The disk may recover, and the process may get file descriptors again.
+    private RaftEntry readPatiently(long index) {
+        Deadline deadline = Deadline.after(patience);
+        while (true) {
+            try {
+                return reads.entry(index);
+            } catch (LogUnavailableException e) {
+                if (log.retry().isOver() || log.failure().isDone() || !deadline.pause(READ_PAUSE)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -85,16 +115,17 @@ final class SegmentedLogStorage implements LogStorage {
 
     @Override
     public int appendEntries(List<LogEntry> entries) {
-        if (entries.isEmpty()) {
-            return 0;
-        }
+        return entries.isEmpty() ? 0 : log.calls().make(() -> append(entries));
+    }
+
+    private int append(List<LogEntry> entries) {
         try {
             log.append(entries.stream().map(EntryCodec::toStore).toList());
             return entries.size();
         } catch (CommitLogException | IllegalStateException e) {
             long first = entries.getFirst().getId().getIndex();
             logger.error("{} entries from {} on could not be stored", entries.size(), first, e);
-            log.noteFailure(e);
+            log.failure().complete(e);
             return Math.clamp(log.nextIndex() - first, 0, entries.size() - 1);
         }
     }
@@ -149,11 +180,15 @@ final class SegmentedLogStorage implements LogStorage {
     }
 
     private boolean succeeds(String what, Change change) {
+        return log.calls().make(() -> attempt(what, change));
+    }
+
+    private boolean attempt(String what, Change change) {
         try {
             return change.run();
         } catch (IOException | CommitLogException | IllegalArgumentException e) {
             logger.error("failed {}", what, e);
-            log.noteFailure(e);
+            log.failure().complete(e);
             return false;
         }
     }

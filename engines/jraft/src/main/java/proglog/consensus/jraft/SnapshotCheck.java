@@ -71,7 +71,7 @@ public final class SnapshotCheck {
     }
 
     // JRaft writes the name of the message's type and the message, each after its length.
-    private static SnapshotMeta meta(byte[] file) {
+    static SnapshotMeta meta(byte[] file) {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(file);
             bytes.position(Integer.BYTES + bytes.getInt());

@@ -30,6 +30,7 @@ final class StableStore implements RaftMetaStorage {
     private static final int ROOM_BYTES = 512;
 
     private final Path file;
+    private final DiskCalls calls = new DiskCalls();
     private volatile Vote vote; // written under JRaft's lock
     private volatile boolean failed; // written under JRaft's lock
     private volatile Optional<NodeImpl> node = Optional.empty(); // written when the node starts
@@ -121,7 +122,16 @@ final class StableStore implements RaftMetaStorage {
         DurableFiles.rename(aside, file);
     }
 
+    /// The writes of a vote that have not returned.
+    DiskCalls calls() {
+        return calls;
+    }
+
     private boolean store(Vote next) {
+        return calls.make(() -> replace(next));
+    }
+
+    private boolean replace(Vote next) {
         try {
             if (failed) {
                 throw new IOException("an earlier vote could not be stored");

@@ -35,6 +35,7 @@ final class StateSnapshots<R> {
     private final long everyBytes;
     private final Schedule schedule;
     private long grown; // bytes since the last snapshot
+    private volatile boolean isSaving; // written by the one thread
     private volatile long index; // written by the one thread
 
     /// Brings snapshots about. In both methods the previous snapshot reaches up to `last`.
@@ -84,6 +85,7 @@ final class StateSnapshots<R> {
     void save(SnapshotWriter writer, Closure done) {
         // Never with the code EIO, for which JRaft ends the node.
         Status status = new Status(RaftError.EINTERNAL, "it was aborted");
+        isSaving = true;
         try {
             index = write(writer);
             grown = 0;
@@ -91,8 +93,14 @@ final class StateSnapshots<R> {
         } catch (IOException | RuntimeException failure) {
             status = new Status(RaftError.EINTERNAL, "%s", failure.toString());
         } finally {
+            isSaving = false;
             done.run(status);
         }
+    }
+
+    /// Whether a snapshot is being written. Any thread may ask.
+    boolean isSaving() {
+        return isSaving;
     }
 
     private long write(SnapshotWriter writer) throws IOException {

@@ -64,6 +64,11 @@ final class WriteRetry {
         this.listener = listener;
     }
 
+    /// Whether [#stop] was called.
+    boolean isOver() {
+        return stopped.getCount() == 0;
+    }
+
     /// Ends all retries.
     void stop() {
         stopped.countDown();

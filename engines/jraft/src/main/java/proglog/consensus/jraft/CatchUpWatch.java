@@ -1,0 +1,79 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.entity.PeerId;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sees to it that JRaft's wait for a new voter ends. Until then JRaft refuses all other changes of
+/// voters, and a transfer of leadership. For one thread at a time.
+///
+/// JRaft learns that the node has caught up only from an answer to entries, and only while
+/// `Replicator.waitForCaughtUp` is in effect. It renews that wait after each election time-out. If
+/// the last answer comes before or between two waits, an idle leader would wait for ever. So the
+/// leader proposes an empty entry.
+///
+/// JRaft gives up only a node that answers no heartbeat. So the leader sends none to a node that
+/// stores nothing.
+final class CatchUpWatch {
+
+    private static final Logger logger = LoggerFactory.getLogger(CatchUpWatch.class);
+    private static final Duration PERIOD = Duration.ofMillis(500);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(
+                    PERIOD.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
+    private final JRaftNode raft;
+    private final PeerId added;
+    private final CompletableFuture<?> change;
+    private long next; // the highest next index of the node so far
+    private Duration still = Duration.ZERO; // since that has grown
+    private volatile boolean hasGivenUp; // set once
+
+    private CatchUpWatch(JRaftNode raft, PeerId added, CompletableFuture<?> change) {
+        this.raft = raft;
+        this.added = added;
+        this.change = change;
+    }
+
+    /// Watches `added` until `change` has ended.
+    static CatchUpWatch start(JRaftNode raft, PeerId added, CompletableFuture<?> change) {
+        CatchUpWatch watch = new CatchUpWatch(raft, added, change);
+        LATER.execute(watch::look);
+        return watch;
+    }
+
+    private void look() {
+        if (!change.isDone() && !raft.node().voters().contains(added)) {
+            raft.calls().ifPresent(this::look);
+        }
+    }
+
+    private void look(PeerRpcClient calls) {
+        long now = calls.nextIndex(added);
+        still = now > next ? Duration.ZERO : still.plus(PERIOD);
+        next = Math.max(next, now);
+        // A leader with an obstacle has to hand over.
+        if (still.compareTo(PATIENCE.plus(raft.patience(added.getEndpoint()::equals))) > 0
+                || raft.obstacle().isPresent()) {
+            logger.warn("{} does not catch up, and gets no vote for now", added);
+            hasGivenUp = true;
+            calls.shun(added, change);
+            return;
+        }
+        if (now >= raft.log().nextIndex()) {
+            var _ = raft.note(List.of()); // if it fails, the next look proposes another
+        }
+        LATER.execute(this::look);
+    }
+
+    /// Whether it has ended the change, because the node stood still.
+    boolean hasGivenUp() {
+        return hasGivenUp;
+    }
+}

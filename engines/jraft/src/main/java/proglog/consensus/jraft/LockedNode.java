@@ -1,0 +1,84 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.PeerId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// JRaft's node, with bounded waits for its lock. For many threads.
+///
+/// JRaft holds that lock while it stores a vote, and so for as long as the disk hangs.
+final class LockedNode extends NodeImpl {
+
+    private static final Logger logger = LoggerFactory.getLogger(LockedNode.class);
+    private static final long READ_MILLIS = 200;
+    private static final long CHANGE_MILLIS = 5_000;
+
+    private volatile Configuration voters = new Configuration(); // any thread may replace it
+
+    LockedNode(String group, PeerId self) {
+        super(group, self);
+    }
+
+    /// The voters; as they were last seen, if the lock is not free.
+    Configuration voters() {
+        read(this::getCurrentConf).ifPresent(seen -> voters = seen);
+        return voters;
+    }
+
+    /// What `reading` finds under the lock; empty if the lock is not free.
+    <T> Optional<T> read(Supplier<T> reading) {
+        return with(readLock, READ_MILLIS, reading);
+    }
+
+    /// The result of `change` under the lock; empty if the lock is not free within some seconds.
+    <T> Optional<T> change(Supplier<T> change) {
+        return with(writeLock, CHANGE_MILLIS, change);
+    }
+
+    /// Shuts the node down, and waits for that until `timeout`. A node that is stuck is left
+    /// behind, and gets no more requests.
+    void stop(Duration timeout) {
+        Thread stopping = Thread.ofPlatform().daemon().name("raft-stop").start(this::stop);
+        try {
+            if (!stopping.join(timeout)) {
+                logger.warn("Raft has not stopped within {} s", timeout.toSeconds());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        NodeManager.getInstance().remove(this);
+    }
+
+    private void stop() {
+        shutdown(_ -> {});
+        try {
+            join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static <T> Optional<T> with(Lock lock, long millis, Supplier<T> action) {
+        try {
+            if (!lock.tryLock() && !lock.tryLock(millis, TimeUnit.MILLISECONDS)) {
+                return Optional.empty();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(action.get());
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CorruptLogException;
+import proglog.storage.DurableFiles;
+
+/// Ends a node's part in its cluster, by a path that needs none of JRaft's locks and threads. For
+/// many threads.
+///
+/// JRaft's own path leads through the thread that applies entries, and through the node's lock. A
+/// failed read can leave either waiting for ever.
+final class NodeFailure {
+
+    /// The file that tells the next start of damage which that start would not find by itself.
+    /// Chapter 8's `DamagedFiles` reads it.
+    private static final String DAMAGE = "damage";
+
+    private static final Logger logger = LoggerFactory.getLogger(NodeFailure.class);
+
+    private final JRaftNode raft;
+    private final Path directory;
+    private final CompletableFuture<String> reason = new CompletableFuture<>();
+
+    NodeFailure(JRaftNode raft, Path directory) {
+        this.raft = raft;
+        this.directory = directory;
+    }
+
+    /// Completes with the reason when the node has failed.
+    CompletableFuture<String> reason() {
+        return reason;
+    }
+
+    /// Fails the node because its log or its vote has.
+    void fail(Throwable cause) {
+        String why = String.valueOf(cause.getMessage());
+        // Only a majority of other voters can replace the node's files.
+        if (cause instanceof CorruptLogException
+                && !raft.isOver()
+                && raft.node().voters().size() > 2) {
+            try {
+                DurableFiles.replace(directory.resolve(DAMAGE), why + System.lineSeparator());
+            } catch (IOException e) {
+                logger.warn("the damage could not be noted for the next start: {}", e.toString());
+            }
+        }
+        fail(why);
+    }
+
+    /// Fails the node, unless it has failed or is closed. It is isolated at once.
+    void fail(String why) {
+        if (!raft.isOver() && reason.complete(why)) {
+            Thread.ofPlatform().daemon().name("raft-fail").start(() -> tell(why));
+        }
+    }
+
+    // Callers first: JRaft may never answer.
+    private void tell(String why) {
+        raft.leadership().end();
+        raft.pending().leadershipLost();
+        raft.node().onError(new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "%s", why));
+    }
+}
