@@ -9,12 +9,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.consensus.atomix.AtomixConsensus;
 import proglog.consensus.course.CourseConsensus;
 import proglog.consensus.jraft.JRaftConsensus;
 import proglog.consensus.node.LeadershipTransfer;
 import proglog.consensus.rejoin.Rejoin;
+import proglog.consensus.rejoin.Repair;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.Membership;
 import proglog.grpc.Parts;
@@ -52,15 +54,41 @@ public final class ReplicatedNode implements AutoCloseable {
 
     /// Starts a node. Other nodes may also call `services`, which are created over the log. The
     /// trace of an append continues in `telemetry`, on the leader too.
+    ///
+    /// A node with damaged files sets them aside and rejoins, if the other nodes go on without it.
+    /// Otherwise it fails with [CorruptLogException], after it has looked for them for some time.
     public static ReplicatedNode join(
             NodeConfig config,
             MutualTls peers,
             Telemetry telemetry,
             Function<ReplicatedLog, List<? extends BindableService>> services)
             throws IOException {
+        Repair repair = Repair.open(config, peers);
+        Optional<String> noted = repair.notedDamage();
+        if (noted.isPresent()) { // without a repair, the node may still be of use
+            var _ = repair.setAside(noted.get());
+        }
+        try {
+            return start(config, peers, telemetry, services, repair);
+        } catch (CorruptLogException damage) {
+            if (noted.isPresent() || !repair.setAside(String.valueOf(damage.getMessage()))) {
+                throw damage;
+            }
+            return start(config, peers, telemetry, services, repair);
+        }
+    }
+
+    private static ReplicatedNode start(
+            NodeConfig config,
+            MutualTls peers,
+            Telemetry telemetry,
+            Function<ReplicatedLog, List<? extends BindableService>> services,
+            Repair repair)
+            throws IOException {
         Parts parts = new Parts();
         try {
-            return join(config, peers, telemetry, services, parts);
+            boolean mayBegin = config.mayBegin() && !repair.hasSetAside();
+            return join(config, mayBegin, peers, telemetry, services, parts);
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -71,6 +99,7 @@ public final class ReplicatedNode implements AutoCloseable {
     // node can call it. Only a node that may bootstrap a cluster gossips first, to find one.
     private static ReplicatedNode join(
             NodeConfig config,
+            boolean mayBegin,
             MutualTls peers,
             Telemetry telemetry,
             Function<ReplicatedLog, List<? extends BindableService>> services,
@@ -80,11 +109,11 @@ public final class ReplicatedNode implements AutoCloseable {
                 parts.add(PeerNetwork.open(peers, config.clusterId()), PeerNetwork::close);
         Rejoin rejoin = Rejoin.fence(config.self(), config.consensus().directory(), network);
         boolean looksFirst =
-                config.mayBegin() && rejoin.isDiskEmpty() && !config.membership().join().isEmpty();
+                mayBegin && rejoin.isDiskEmpty() && !config.membership().join().isEmpty();
         Optional<AtomixMembership> early =
                 looksFirst ? Optional.of(gossip(config, peers, parts)) : Optional.empty();
         boolean bootstraps =
-                config.mayBegin()
+                mayBegin
                         && (early.isEmpty()
                                 || rejoin.mayBootstrap(
                                         early.get()::members,

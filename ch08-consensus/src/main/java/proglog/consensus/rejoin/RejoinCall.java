@@ -17,14 +17,17 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import proglog.consensus.ClusterNode;
+import proglog.consensus.PeerNetwork;
+import proglog.discovery.Member;
+import proglog.discovery.Membership;
 
 /// The calls between nodes about a node with an empty disk. Requests and responses are text.
 enum RejoinCall {
     /// May the caller rejoin? The request is its name and Raft address, the response a
     /// [RejoinStatus].
     ASK,
-    /// Is the called node free to vote? It waits a little for that. The response is `true` or
-    /// `false`.
+    /// Is the called node free to vote, and can it store entries? It waits a little for that. The
+    /// response is `true` or `false`.
     TAKES_PART;
 
     /// The answer to [#ASK].
@@ -51,6 +54,15 @@ enum RejoinCall {
         } catch (StatusRuntimeException _) {
             return Optional.empty();
         }
+    }
+
+    /// Asks the other `members` until one lets `self` rejoin; returns whether one did.
+    static boolean isAdmitted(ClusterNode self, Membership members, PeerNetwork network) {
+        return members.members().stream()
+                .filter(member -> !member.name().equals(self.name()))
+                .flatMap(member -> Optional.ofNullable(member.tags().get(Member.RAFT)).stream())
+                .flatMap(address -> ask(network.channel(address), self).stream())
+                .anyMatch(RejoinStatus.ADMITTED::equals);
     }
 
     /// Whether the node at `channel` is free to vote, as far as that can be known. Not while it is

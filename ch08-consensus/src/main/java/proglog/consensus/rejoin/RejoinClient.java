@@ -2,15 +2,12 @@ package proglog.consensus.rejoin;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
-import proglog.consensus.rejoin.RejoinCall.RejoinStatus;
-import proglog.discovery.Member;
 import proglog.discovery.Membership;
 
 /// Asks all members until the leader lets this node rejoin with its empty disk, and lifts its fence
@@ -50,7 +47,7 @@ final class RejoinClient {
     private void awaitAdmission() throws InterruptedException {
         Deadline quiet = Deadline.after(QUIET);
         boolean isLogged = false;
-        while (!isAdmitted()) {
+        while (!RejoinCall.isAdmitted(self, members, network)) {
             if (!isLogged && quiet.hasPassed()) {
                 isLogged = true;
                 logger.warn(
@@ -60,14 +57,6 @@ final class RejoinClient {
             }
             Thread.sleep(ASK_PERIOD);
         }
-    }
-
-    private boolean isAdmitted() {
-        return members.members().stream()
-                .filter(member -> !member.name().equals(self.name()))
-                .flatMap(member -> Optional.ofNullable(member.tags().get(Member.RAFT)).stream())
-                .flatMap(address -> RejoinCall.ask(network.channel(address), self).stream())
-                .anyMatch(RejoinStatus.ADMITTED::equals);
     }
 
     // An operator can repair what keeps the marker from being deleted.

@@ -1,0 +1,45 @@
+package proglog.consensus.rejoin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DamagedFilesTest {
+
+    @TempDir private Path directory;
+
+    private void create(String... names) throws IOException {
+        for (String name : names) {
+            Files.createDirectories(directory.resolve(name).getParent());
+            Files.writeString(directory.resolve(name), name);
+        }
+    }
+
+    @Test
+    void finishesAMoveThatACrashHasInterrupted() throws IOException {
+        create("damaged.new/vote", "log/1.store", "node");
+
+        new DamagedFiles(directory).finish();
+
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("damaged", "new", "node");
+        assertThat(directory.resolve("damaged").toFile().list())
+                .containsExactlyInAnyOrder("vote", "log");
+        assertThat(new Fence(directory).isDiskEmpty()).isTrue();
+    }
+
+    @Test
+    void keepsOnlyTheFilesThatWereSetAsideLast() throws IOException {
+        create("damaged/snapshots/snapshot_7/state", "vote", "damage");
+        DamagedFiles files = new DamagedFiles(directory);
+        assertThat(files.noted()).contains("damage");
+
+        files.setAside();
+
+        assertThat(files.aside().toFile().list()).containsExactlyInAnyOrder("vote", "damage");
+        assertThat(files.noted()).isEmpty();
+    }
+}
