@@ -109,7 +109,7 @@
     <jcasbin.version>1.99.0</jcasbin.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <jraft.version>1.3.15</jraft.version>
+    <jraft.version>1.4.1</jraft.version>
     <jnats.version>2.26.2</jnats.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -298,10 +298,6 @@
             <artifactId>bolt</artifactId>
           </exclusion>
           <exclusion>
-            <groupId>com.alipay.sofa</groupId>
-            <artifactId>hessian</artifactId>
-          </exclusion>
-          <exclusion>
             <groupId>org.rocksdb</groupId>
             <artifactId>rocksdbjni</artifactId>
           </exclusion>
@@ -320,8 +316,7 @@
         </exclusions>
       </dependency>
       <!--
-        What stays although lists of vulnerable versions name it; KnownVulnerabilitiesTest and RaftMessagingTest hold why:
-        commons-lang 2.6 (CVE-2025-48924: ClassUtils recurses), the last of its line: JRaft needs its StringUtils alone.
+        What stays although lists of vulnerable versions name it; RaftMessagingTest holds why:
         kryo 4.0.2 (makes any class that a message names, unless told not to): Atomix 3 runs on no newer line. It is told
         not to, and reads nothing but what nodes with a certificate of the cluster send.
       -->
