@@ -35,7 +35,7 @@ public final class Backup {
     /// Reads all of `file`, and fails unless it can be restored. Returns a one-line summary.
     public static String verify(Path file) throws IOException {
         return "%s can be restored: it has the records %s"
-                .formatted(file, new BackupFile(file).records());
+                .formatted(file, new BackupCheck(file).records());
     }
 
     private static BackupFile.Content receive(Channel channel, BackupWriter writer)

@@ -11,10 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import proglog.CommitLogException;
-import proglog.OffsetRange;
 import proglog.Task;
-import proglog.consensus.jraft.SnapshotCheck;
 import proglog.storage.DurableFiles;
 
 /// A backup file. Immutable.
@@ -53,20 +50,6 @@ record BackupFile(Path path) {
         return read((_, size, content) -> {
             content.skipNBytes(size);
         });
-    }
-
-    /// The same, and reads every entry. Fails unless the backup can be restored. Returns the
-    /// offsets of its records.
-    OffsetRange records() throws IOException {
-        SnapshotCheck check = new SnapshotCheck();
-        try {
-            var _ = read(check::read);
-            return check.finish();
-        } catch (CommitLogException damage) {
-            var _ = verify(); // fails if the damage came after the backup was written
-            throw new IOException(
-                    "%s cannot be restored: %s".formatted(path, damage.getMessage()), damage);
-        }
     }
 
     /// Extracts the files into `folder` and syncs them.

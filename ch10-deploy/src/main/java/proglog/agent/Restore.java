@@ -20,7 +20,7 @@ public record Restore(AgentConfig config) {
         requireJRaft();
         new DataDirectory(config.data()).prepare();
         BackupFile file = new BackupFile(backup);
-        var _ = file.records();
+        var _ = new BackupCheck(backup).records();
         NodeFiles files = new NodeFiles(config.data());
         file.unpack(files.beginRestore());
         Held held =
