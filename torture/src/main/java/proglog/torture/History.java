@@ -38,6 +38,11 @@ final class History implements AutoCloseable {
     /// Writes an event that is no operation of a client.
     synchronized void note(String event) {
         line(String.format(Locale.ROOT, "%.3f s: %s", now() / 1e9, event));
+        try {
+            file.flush(); // for those who watch a run, or end it
+        } catch (IOException failure) {
+            throw new UncheckedIOException("the history cannot be written", failure);
+        }
     }
 
     private void line(String text) {

@@ -113,7 +113,12 @@ final class TortureNode {
         }
         Process started = starter.start(this, mode, !isStarted);
         isStarted = true;
-        process = Optional.of(new Child(started, ProcessControl.ofChild(started)));
+        try {
+            process = Optional.of(new Child(started, ProcessControl.ofChild(started)));
+        } catch (IllegalStateException exiting) {
+            started.destroyForcibly(); // this JVM exits, and no hook would kill it
+            throw exiting;
+        }
     }
 
     /// Starts `proglog restore` for its data directory.

@@ -6,6 +6,8 @@
       <pattern>%level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- The client library warns of each node that is killed on purpose. -->
+  <logger name="proglog.loadbalance" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>
