@@ -2,7 +2,6 @@ package proglog.learn;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /// Where a reader works on one chapter. Nothing that they wrote is deleted here: what would be
 /// replaced is kept in `.learn/backups` first. For one thread only.
@@ -46,42 +46,59 @@ final class Desk {
                 : Optional.empty();
     }
 
-    /// Puts these files in the place of all that was in `mine`; tells where that is kept now.
-    ///
-    /// They are written elsewhere and moved as a whole: an interrupt leaves the old or the new.
+    /// Puts these files in the place of the Java files in `mine`; tells where those are kept now.
+    /// Other files stay, such as notes or the reader's own Git repository.
     Optional<Path> replaceAll(Map<String, String> texts) {
         try {
-            Path draft = fresh("draft");
-            for (Map.Entry<String, String> text : texts.entrySet()) {
-                Path file = draft.resolve(text.getKey());
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, text.getValue());
+            if (!Files.exists(chapter.mine())) {
+                create(texts);
+                return Optional.empty();
             }
-            Optional<Path> kept = Optional.empty();
-            if (Files.exists(chapter.mine())) {
-                kept = Optional.of(fresh("backups"));
-                Files.delete(kept.get());
-                Files.move(chapter.mine(), kept.get(), StandardCopyOption.ATOMIC_MOVE);
+            Path kept = fresh("backups");
+            List<String> before = files();
+            for (String name : before) {
+                keep(name, kept);
             }
-            Files.createDirectories(chapter.desk());
-            Files.move(draft, chapter.mine(), StandardCopyOption.ATOMIC_MOVE);
-            return kept;
+            writeAll(chapter.mine(), texts);
+            for (String name : before) {
+                if (!texts.containsKey(name)) {
+                    Files.delete(chapter.mine().resolve(name));
+                }
+            }
+            return Optional.of(kept);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    // The files are written elsewhere and moved as a whole: an interrupt leaves none or all.
+    private void create(Map<String, String> texts) throws IOException {
+        Path draft = fresh("draft");
+        writeAll(draft, texts);
+        Files.createDirectories(chapter.desk());
+        Files.move(draft, chapter.mine(), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void writeAll(Path folder, Map<String, String> texts) throws IOException {
+        for (Map.Entry<String, String> text : texts.entrySet()) {
+            write(folder.resolve(text.getKey()), text.getValue());
+        }
+    }
+
+    private Path keep(String name, Path backup) throws IOException {
+        Path copy = backup.resolve(name);
+        Files.createDirectories(copy.getParent());
+        return Files.copy(chapter.mine().resolve(name), copy);
     }
 
     /// Writes one file; tells where the one that was there is kept now.
     Optional<Path> replace(String name, String text) {
         Path file = chapter.mine().resolve(name);
         try {
-            Optional<Path> kept = Optional.empty();
-            if (Files.exists(file)) {
-                Path copy = fresh("backups").resolve(name);
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-                kept = Optional.of(copy);
-            }
+            Optional<Path> kept =
+                    Files.exists(file)
+                            ? Optional.of(keep(name, fresh("backups")))
+                            : Optional.empty();
             write(file, text);
             return kept;
         } catch (IOException e) {
@@ -102,13 +119,28 @@ final class Desk {
         }
     }
 
-    /// Writes `file` so that it is never half there.
+    /// Writes `file` so that it is never half there. A link is followed, and a file keeps its owner
+    /// and mode.
     static void write(Path file, String text) throws IOException {
-        Files.createDirectories(file.getParent());
-        Path draft = Files.createTempFile(file.getParent(), ".learn", ".draft");
-        Files.write(draft, text.getBytes(StandardCharsets.UTF_8));
-        Files.move(
-                draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        boolean exists = Files.exists(file);
+        Path target = exists ? file.toRealPath() : file;
+        if (!Files.isDirectory(target.getParent())) {
+            Files.createDirectories(target.getParent());
+        }
+        Path draft = target.resolveSibling(".learn-%s.draft".formatted(UUID.randomUUID()));
+        try {
+            if (exists) {
+                Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
+            }
+            Files.writeString(draft, text);
+            Files.move(
+                    draft,
+                    target,
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 
     private Path fresh(String kind) throws IOException {

@@ -6,11 +6,16 @@ import static proglog.learn.ToyCourse.MINE;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `start` and `reset`: what a reader begins with, and that nothing they wrote is lost.
@@ -93,6 +98,27 @@ final class StartersTest {
         assertThat(toy.read(MINE)).doesNotContain("return 7;");
         assertThat(kept("Calc.java")).anyMatch(text -> text.contains("return 7;"));
         assertThat(kept("Notes.java")).hasSize(1);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void keepsALinkToTheReadersFolderItsOtherFilesAndTheModes() throws IOException {
+        toy.learn("start", "3");
+        toy.solve("3.1", "return 7;");
+        Path mine = root.resolve("ch03-toy/mine");
+        Path own = Files.move(mine, root.resolve("own"));
+        Files.createSymbolicLink(mine, own);
+        Path notes = Files.writeString(own.resolve("notes.txt"), "ask about 3.1");
+        Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rw-rw----");
+        Files.setPosixFilePermissions(root.resolve(MINE), mode);
+
+        assertThat(toy.learn("start", "3")).contains("what you had is kept in .learn");
+
+        assertThat(mine).isSymbolicLink();
+        assertThat(notes).hasContent("ask about 3.1");
+        assertThat(toy.read(MINE)).doesNotContain("return 7;");
+        assertThat(Files.getPosixFilePermissions(root.resolve(MINE))).isEqualTo(mode);
+        assertThat(kept("Calc.java")).anyMatch(text -> text.contains("return 7;"));
     }
 
     @Test
