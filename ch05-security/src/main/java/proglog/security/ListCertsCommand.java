@@ -10,6 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import proglog.StandardOutput;
 
 /// `proglog certs list`: shows what there is, and warns about what ends soon.
 @Command(
@@ -70,6 +71,7 @@ final class ListCertsCommand extends CertsSubcommand {
                 }
             }
         }
+        StandardOutput.requireWritten(out());
         return exitCode;
     }
 
