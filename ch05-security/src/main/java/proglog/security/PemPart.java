@@ -41,15 +41,15 @@ record PemPart(String type, String body) {
     static String withCertificates(String text, List<X509Certificate> certificates) {
         Iterator<X509Certificate> next = certificates.iterator();
         StringBuilder changed = new StringBuilder();
-        int end = 0;
+        int copied = 0;
         for (MatchResult found : FORM.matcher(text).results().toList()) {
             PemPart part = new PemPart(found.group(1), found.group(2));
             if (part.isCertificate()) {
-                changed.append(text, end, found.start(2)).append(part.bodyOf(next.next()));
-                end = found.end(2);
+                changed.append(text, copied, found.start(2)).append(part.bodyOf(next.next()));
+                copied = found.end(2);
             }
         }
-        return changed.append(text, end, text.length()).toString();
+        return changed.append(text, copied, text.length()).toString();
     }
 
     // With the line ends and the indentation of this part.

@@ -44,7 +44,7 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
             throw new IllegalArgumentException(
                     "a local cluster has 1 to %s nodes, not %s".formatted(MAX_NODES, nodes));
         }
-        long last = (long) port + LocalNode.PORTS * nodes;
+        long last = port + (long) LocalNode.PORTS * nodes;
         if (port < 1 || last > 65535) {
             throw new IllegalArgumentException(
                     "%s nodes from port %s on need ports up to %s".formatted(nodes, port, last));
