@@ -21,12 +21,14 @@ final class BackupClient {
     private static final String PROMISE = "a backup that was written can be restored";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PAUSE_MILLIS = 30_000;
+    private static final int QUICK_RUN_PAUSE_MILLIS = 180_000; // each restore starts two JVMs
     private static final int RETRY_MILLIS = 2_000;
 
     private final TortureCluster cluster;
     private final ChannelCredentials credentials;
     private final SlowLink link;
     private final DiskBudget budget;
+    private final int pauseMillis;
     private final Random random;
     private final ClientContext context;
     private final ViolationLog violations;
@@ -41,6 +43,7 @@ final class BackupClient {
         this.cluster = cluster;
         this.credentials = credentials;
         this.budget = settings.budget();
+        this.pauseMillis = settings.faults().isPresent() ? QUICK_RUN_PAUSE_MILLIS : PAUSE_MILLIS;
         this.random = new Random(settings.seed());
         // A piece of a backup waits about as long as the writers take to fill one.
         this.link =
@@ -59,7 +62,7 @@ final class BackupClient {
             pause = RETRY_MILLIS;
             if (acknowledged > 0 && write(node, file)) {
                 check(file, "backup %s of %s".formatted(number, node), acknowledged);
-                pause = PAUSE_MILLIS;
+                pause = pauseMillis;
             }
         }
     }
