@@ -30,6 +30,11 @@ final class CommittedPrefix {
         applied = new Applied(index, term);
     }
 
+    /// The index of the entry that is being applied, or was last.
+    long appliedIndex() {
+        return applied.index();
+    }
+
     /// The end of the entries that are committed as far as they are applied, on a disk that ends at
     /// `end`. It is that of an empty log while the disk is of other terms than the applied entry.
     LogEnd of(LogEnd end) {

@@ -26,12 +26,15 @@ final class JRaftStats {
     /// The figures, without a long wait for JRaft's locks: some may be old.
     ConsensusStats current() {
         boolean isFresh = node.read(this::askIndexes).isPresent();
-        return figures(isFresh && !raft.isStuck());
+        return figures(applied.get(), isFresh && !raft.isStuck());
     }
 
-    /// The figures of now, for however long JRaft's locks take.
+    /// The figures of now, for however long JRaft's locks take. The applied index moves with each
+    /// entry: JRaft's own stands still until all that was committed at once is applied, which after
+    /// a start may be the whole log.
     ConsensusStats read() {
-        return figures(askIndexes());
+        boolean isFresh = askIndexes();
+        return figures(Math.max(applied.get(), raft.log().appliedIndex()), isFresh);
     }
 
     private boolean askIndexes() {
@@ -40,13 +43,13 @@ final class JRaftStats {
         return true;
     }
 
-    private ConsensusStats figures(boolean withLag) {
+    private ConsensusStats figures(long appliedIndex, boolean withLag) {
         Role role = role();
         return new ConsensusStats(
                 role,
                 Math.max(raft.term(), raft.leadership().current().term()),
                 committed.get(),
-                applied.get(),
+                appliedIndex,
                 raft.log().firstIndex(),
                 raft.log().nextIndex() - 1,
                 snapshots.index(),

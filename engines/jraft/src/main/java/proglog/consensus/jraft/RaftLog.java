@@ -248,6 +248,11 @@ final class RaftLog implements CommandLog, AutoCloseable {
         committed.applies(index, term);
     }
 
+    /// The index of the last call of [#applies].
+    long appliedIndex() {
+        return committed.appliedIndex();
+    }
+
     /// Waits until the disk has the entry at `index`, and no other in the place of an applied one.
     /// Fails with [proglog.LogUnavailableException] after `deadline`.
     void awaitStored(long index, Deadline deadline) throws InterruptedException {
