@@ -33,17 +33,10 @@ final class SegmentedLogStorage implements LogStorage {
     private static final Duration READ_PAUSE = Duration.ofMillis(50);
 
     private final RaftLog log;
-    private final Duration patience;
     private final StagedLog staged;
     private final ReadCache reads;
 
     SegmentedLogStorage(RaftLog log) {
-        this(log, READ_PATIENCE);
-    }
-
-    /// @param patience for how long a read is tried again, unless it finds damage
-    SegmentedLogStorage(RaftLog log, Duration patience) {
-        this.patience = patience;
         this.log = log;
         this.staged = log.staged();
         this.reads = new ReadCache(log);
@@ -90,7 +83,7 @@ final class SegmentedLogStorage implements LogStorage {
 
     // The disk may recover, and the process may get file descriptors again.
     private RaftEntry readPatiently(long index) {
-        Deadline deadline = Deadline.after(patience);
+        Deadline deadline = Deadline.after(READ_PATIENCE);
         while (true) {
             try {
                 return reads.entry(index);

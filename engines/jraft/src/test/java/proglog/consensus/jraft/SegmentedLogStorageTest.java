@@ -1,6 +1,7 @@
 package proglog.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
@@ -8,6 +9,7 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -130,7 +132,18 @@ final class SegmentedLogStorageTest {
 
         assertThat(storage.appendEntries(data(11, 5, 1))).isZero();
         assertThat(storage.truncateSuffix(5)).isFalse();
-        assertThat(storage.getEntry(2000)).isNull();
+    }
+
+    // JRaft would take null for an entry of term 0.
+    @Test
+    void aReadThatFailsIsNoMissingEntryAndFailsTheNode() {
+        storage.appendEntries(data(1, 10, 1));
+        log.close();
+
+        assertThatThrownBy(() -> storage.getEntry(5))
+                .isInstanceOf(LogEntryCorruptedException.class)
+                .hasMessage("the log is closed");
+        assertThat(log.failure()).isDone();
     }
 
     @Test
