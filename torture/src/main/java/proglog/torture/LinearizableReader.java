@@ -54,8 +54,10 @@ final class LinearizableReader {
                             .read(offset, Consistency.LINEARIZABLE, Deadline.after(TIMEOUT));
             context.observed().note("n" + node, record);
             return Operation.Answer.FOUND;
-        } catch (OffsetOutOfRangeException _) {
-            return Operation.Answer.MISSING;
+        } catch (OffsetOutOfRangeException outside) {
+            return offset < outside.range().first()
+                    ? Operation.Answer.DELETED
+                    : Operation.Answer.MISSING;
         } catch (CommitLogException _) {
             return Operation.Answer.NONE;
         }

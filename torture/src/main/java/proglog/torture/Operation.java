@@ -81,8 +81,10 @@ sealed interface Operation {
     enum Answer {
         /// The record was returned.
         FOUND,
-        /// The response was that the record does not exist.
+        /// The response was that the record does not exist yet.
         MISSING,
+        /// The node's log goes past the record, and retention has deleted it.
+        DELETED,
         /// No response in time, or the node was unavailable.
         NONE
     }

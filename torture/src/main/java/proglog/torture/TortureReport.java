@@ -144,6 +144,7 @@ record TortureReport(
         return switch (read.answer()) {
             case FOUND -> "linearizable reads found";
             case MISSING -> "linearizable reads missing";
+            case DELETED -> "linearizable reads of deleted records";
             case NONE -> "linearizable reads without an answer";
         };
     }
