@@ -124,9 +124,7 @@ final class Desk {
     static void write(Path file, String text) throws IOException {
         boolean exists = Files.exists(file);
         Path target = exists ? file.toRealPath() : file;
-        if (!Files.isDirectory(target.getParent())) {
-            Files.createDirectories(target.getParent());
-        }
+        Files.createDirectories(target.getParent());
         Path draft = target.resolveSibling(".learn-%s.draft".formatted(UUID.randomUUID()));
         try {
             if (exists) {
