@@ -7,6 +7,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import proglog.LogUnavailableException;
 
@@ -48,10 +49,13 @@ final class LogIdCheck implements ServerInterceptor {
         return ours == 0
                 ? Statuses.of(
                         new LogUnavailableException("the server does not know the log's id yet"))
-                : Statuses.replaced(
+                : DetailedStatus.of(
+                        Status.Code.FAILED_PRECONDITION,
+                        FailureDetails.LOG_REPLACED,
                         "the cluster has another log than before: it was restored from a backup or"
                                 + " made anew, and offsets may name other records now; start the"
-                                + " client again to use it");
+                                + " client again to use it",
+                        Map.of());
     }
 
     /// A restored node has the id of the backup until it has applied the entry with its new one.

@@ -1,20 +1,15 @@
 package proglog.grpc;
 
-import static proglog.grpc.FailureDetails.DOMAIN;
 import static proglog.grpc.FailureDetails.FORGOTTEN;
 import static proglog.grpc.FailureDetails.LOG_CORRUPT;
 import static proglog.grpc.FailureDetails.LOG_UNAVAILABLE;
 import static proglog.grpc.FailureDetails.OFFSET_OUT_OF_RANGE;
 import static proglog.grpc.FailureDetails.OUTCOME_UNKNOWN;
 
-import com.google.protobuf.Any;
-import com.google.rpc.ErrorInfo;
-import com.google.rpc.LocalizedMessage;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.StatusProto;
 import java.util.Map;
 import proglog.CommitLogException;
 import proglog.CorruptLogException;
@@ -38,12 +33,6 @@ final class Statuses {
                 LOG_UNAVAILABLE,
                 "too many large requests at once: try again",
                 Map.of());
-    }
-
-    /// The call is meant for another log than this server's.
-    static StatusRuntimeException replaced(String message) {
-        return status(
-                Status.Code.FAILED_PRECONDITION, FailureDetails.LOG_REPLACED, message, Map.of());
     }
 
     private Statuses() {}
@@ -124,23 +113,6 @@ final class Statuses {
 
     private static StatusRuntimeException status(
             Status.Code code, String reason, String message, Map<String, String> metadata) {
-        return StatusProto.toStatusRuntimeException(
-                com.google.rpc.Status.newBuilder()
-                        .setCode(code.value())
-                        .setMessage(message)
-                        .addDetails(
-                                Any.pack(
-                                        ErrorInfo.newBuilder()
-                                                .setDomain(DOMAIN)
-                                                .setReason(reason)
-                                                .putAllMetadata(metadata)
-                                                .build()))
-                        .addDetails(
-                                Any.pack(
-                                        LocalizedMessage.newBuilder()
-                                                .setLocale("en-US")
-                                                .setMessage(message)
-                                                .build()))
-                        .build());
+        return DetailedStatus.of(code, reason, message, metadata);
     }
 }

@@ -144,11 +144,6 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
         }
     }
 
-    /// The id of the log; 0 until one was applied.
-    long logId() {
-        return positions.logId();
-    }
-
     /// The offset of the next record to be applied.
     long nextOffset() {
         return nextOffset;

@@ -62,7 +62,7 @@ public final class Positions {
     /// this call. Works on every node.
     public OptionalLong find(String name, Deadline deadline) {
         readConsistency.await(Consistency.LINEARIZABLE, deadline);
-        return machine.position(name);
+        return name.equals(SavedPositions.LOG_ID) ? OptionalLong.empty() : machine.position(name);
     }
 
     /// The latest positions of all names, as [#find] returns each. Works on every node.
@@ -73,6 +73,6 @@ public final class Positions {
 
     /// The id of the log, as far as this node has applied it; 0 if there is none yet.
     long logId() {
-        return machine.logId();
+        return machine.position(SavedPositions.LOG_ID).orElse(0);
     }
 }

@@ -56,7 +56,7 @@ final class LogIdentityTest {
         SavedPositions after = new SavedPositions();
         after.readFrom(new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray())));
 
-        assertThat(after.logId()).isEqualTo(id.offset());
+        assertThat(after.find(SavedPositions.LOG_ID)).hasValue(id.offset());
         assertThat(after.all()).hasSize(Positions.MAX_NAMES).isEqualTo(before.all());
     }
 }

@@ -169,22 +169,6 @@ final class BatchQueue {
         return expired;
     }
 
-    /// The process has paused.
-    void paused() {
-        inFlight.forEach(ProducerBatch::paused);
-        waiting.forEach(ProducerBatch::paused);
-    }
-
-    /// Takes out the waiting batches that must not be sent again. They were sent, so they are
-    /// first.
-    List<ProducerBatch> unrepeatable() {
-        List<ProducerBatch> found = new ArrayList<>();
-        while (!waiting.isEmpty() && waiting.getFirst().isUnrepeatable()) {
-            found.add(waiting.removeFirst());
-        }
-        return found;
-    }
-
     /// Takes out the waiting batch whose only send has this `result`, if there is one.
     List<ProducerBatch> withdraw(CompletableFuture<?> result) {
         List<ProducerBatch> found =
@@ -195,16 +179,7 @@ final class BatchQueue {
 
     /// Takes out all batches. The log may still store those in flight.
     List<ProducerBatch> giveUp() {
-        return takeAll(true);
-    }
-
-    /// Takes out all batches: the stream was refused as a whole, and every other one will be.
-    List<ProducerBatch> allRefused() {
-        return takeAll(false);
-    }
-
-    private List<ProducerBatch> takeAll(boolean mayBeStored) {
-        takeBack(mayBeStored);
+        takeBack(true);
         List<ProducerBatch> all = new ArrayList<>(waiting);
         waiting.clear();
         return all;

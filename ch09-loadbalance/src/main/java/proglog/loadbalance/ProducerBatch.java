@@ -100,8 +100,9 @@ final class ProducerBatch {
         return Duration.ofNanos(now - beganNanos);
     }
 
+    /// Whether its time is over, or it must not be sent again.
     boolean isExpired(long now) {
-        return remainingNanos(now) <= 0;
+        return remainingNanos(now) <= 0 || isUnrepeatable();
     }
 
     /// The time left to deliver it.

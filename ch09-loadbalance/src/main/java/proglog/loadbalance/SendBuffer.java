@@ -102,7 +102,7 @@ final class SendBuffer {
 
     // A pause of this process counts for no time-out: the cluster may have been well all the time.
     private long now() {
-        return queue.isEmpty() ? clock.afterIdling() : clock.now(queue::paused);
+        return queue.isEmpty() ? clock.afterIdling() : clock.now(logic::paused);
     }
 
     /// Takes no more sends. The sender thread stops when every batch has its result.

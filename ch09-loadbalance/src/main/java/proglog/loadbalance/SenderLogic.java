@@ -2,8 +2,11 @@ package proglog.loadbalance;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
 import proglog.ProducerForgottenException;
@@ -22,6 +25,8 @@ final class SenderLogic {
 
     private final ProducerConfig config;
     private final BatchQueue queue;
+    // Held weakly: a batch is forgotten here when it has left the queue.
+    private final Set<ProducerBatch> sent = Collections.newSetFromMap(new WeakHashMap<>());
     private final Supplier<ProduceConnection> connections;
     private Optional<ProduceConnection> connection = Optional.empty();
     private String lastTrouble = "no server took it";
@@ -70,11 +75,10 @@ final class SenderLogic {
         }
         List<ProducerBatch> expired = queue.expire(now);
         if (!expired.isEmpty()) {
-            return Optional.of(new Step.Fail(expired, notTaken()));
-        }
-        List<ProducerBatch> unrepeatable = queue.unrepeatable();
-        if (!unrepeatable.isEmpty()) {
-            return Optional.of(new Step.Fail(unrepeatable, new LogUnavailableException(PAUSED)));
+            boolean hasPaused = expired.getFirst().isUnrepeatable();
+            return Optional.of(
+                    new Step.Fail(
+                            expired, hasPaused ? new LogUnavailableException(PAUSED) : notTaken()));
         }
         if (queue.isEmpty()) {
             return isClosing ? Optional.of(lastStep()) : Optional.empty();
@@ -126,7 +130,20 @@ final class SenderLogic {
         if (!queue.hasInFlight()) {
             heardAt = now;
         }
-        return Optional.of(new Step.Send(current, queue.next()));
+        ProducerBatch next = queue.next();
+        sent.add(next);
+        return Optional.of(new Step.Send(current, next));
+    }
+
+    /// The process has paused.
+    void paused() {
+        sent.forEach(ProducerBatch::paused);
+    }
+
+    // The stream was refused as a whole, and every other one will be.
+    private List<ProducerBatch> allRefused() {
+        queue.ended(new LogUnavailableException("the log was replaced"));
+        return queue.giveUp();
     }
 
     /// Whether there is a batch to send, and a connection that takes it.
@@ -176,7 +193,7 @@ final class SenderLogic {
         List<ProducerBatch> failed =
                 switch (failure) {
                     case ProducerForgottenException forgotten -> queue.forgotten();
-                    case LogReplacedException replaced -> queue.allRefused();
+                    case LogReplacedException replaced -> allRefused();
                     default -> queue.ended(failure).stream().toList();
                 };
         pausesUntil = wasIdle ? now : now + queue.pauseNanos();

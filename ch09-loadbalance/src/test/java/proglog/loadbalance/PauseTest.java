@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
@@ -18,6 +20,7 @@ final class PauseTest {
     private final AtomicLong millis = new AtomicLong();
     private final AwakeClock clock =
             new AwakeClock(nanos::get, () -> Instant.ofEpochMilli(millis.get()));
+    private final List<ProducerBatch> allSent = new ArrayList<>();
     private final BatchQueue queue =
             new BatchQueue(ProducerConfig.defaults().withBatches(1, 4), () -> 7);
 
@@ -28,7 +31,6 @@ final class PauseTest {
         nanos.addAndGet(HOUR.toNanos());
 
         assertThat(queue.expire(now())).isEmpty();
-        assertThat(queue.unrepeatable()).isEmpty();
     }
 
     @Test
@@ -53,10 +55,10 @@ final class PauseTest {
 
         millis.addAndGet(HOUR.toMillis());
         now();
-        assertThat(queue.unrepeatable()).as("its answer may still come").isEmpty();
+        assertThat(queue.expire(now())).as("its answer may still come").isEmpty();
         queue.timedOut();
 
-        assertThat(queue.unrepeatable()).containsExactly(sent);
+        assertThat(queue.expire(now())).containsExactly(sent);
         assertThat(queue.hasNext()).isTrue();
     }
 
@@ -72,12 +74,12 @@ final class PauseTest {
         now();
         queue.timedOut();
 
-        assertThat(queue.unrepeatable()).isEmpty();
+        assertThat(queue.expire(now())).isEmpty();
         assertThat(queue.next()).isSameAs(sent);
     }
 
     private long now() {
-        return clock.now(queue::paused);
+        return clock.now(() -> allSent.forEach(ProducerBatch::paused));
     }
 
     private void add() {
@@ -87,6 +89,7 @@ final class PauseTest {
     private ProducerBatch send() {
         ProducerBatch next = queue.next();
         next.toBatch();
+        allSent.add(next);
         return next;
     }
 }

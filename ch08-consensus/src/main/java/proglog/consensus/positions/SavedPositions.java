@@ -24,12 +24,7 @@ public final class SavedPositions {
     public static final String LOG_ID = "(id of the log)";
 
     private final Map<String, Long> byName = new LinkedHashMap<>(); // the oldest save comes first
-    private volatile long logId; // written by the one thread
-
-    /// The id of the log; 0 if none was saved. Any thread may ask.
-    public long logId() {
-        return logId;
-    }
+    private long logId; // 0 if none was saved
 
     public void save(PositionCommand position) {
         if (position.name().equals(LOG_ID)) {
@@ -46,6 +41,9 @@ public final class SavedPositions {
     }
 
     public OptionalLong find(String name) {
+        if (name.equals(LOG_ID)) {
+            return logId == 0 ? OptionalLong.empty() : OptionalLong.of(logId);
+        }
         Long found = byName.get(name);
         return found == null ? OptionalLong.empty() : OptionalLong.of(found);
     }
