@@ -16,6 +16,9 @@ final class SimulationTest {
 
     private static final Path PAGE = Path.of("target/raft-story.html");
 
+    // The first seed that shows a vote which was sent before it was stored. Few seeds do.
+    private static final long CRASH_WHILE_VOTING = 2665;
+
     // The seeds that the next two tests leave out.
     @Test
     @Tag("seconds")
@@ -34,6 +37,7 @@ final class SimulationTest {
     @Tag("task-8.12")
     void everyPropertyHoldsWhenServersCrash() throws IOException {
         requireNoMistake(1000, SimulationTest::isForCrashes);
+        requireNoMistake(CRASH_WHILE_VOTING + 1, seed -> seed == CRASH_WHILE_VOTING);
     }
 
     @Test
