@@ -64,14 +64,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Where a module's classes come from and go to; the profile `mine` lays a reader's over them. -->
-    <chapter.src>${project.basedir}/src/main/java</chapter.src>
-    <chapter.out>${project.basedir}/target</chapter.out>
-
     <!-- Maven's own JVM compiles when it is a JDK 25, and gets quicker at it from module to module. -->
     <compiler.fork>true</compiler.fork>
 
-    <!-- What the build is strict about; the profile `mine` spares a reader's own classes. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- StringSplitter would have us use Guava. DefaultLocale refuses %d and the like: what a program reads back, such
          as a file's name, must not have the digits of the user's language; %s gives a number as it is.
@@ -600,9 +595,6 @@
   </dependencyManagement>
 
   <build>
-    <sourceDirectory>${chapter.src}</sourceDirectory>
-    <directory>${chapter.out}</directory>
-
     <pluginManagement>
       <plugins>
         <plugin>
@@ -949,63 +941,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-
-    <profile>
-      <!-- -Dmine=ch03-storage: the tests run on the reader's classes, laid over the reference. A chapter
-           below it that has a `mine` folder takes part, too. -->
-      <id>mine</id>
-      <activation>
-        <property>
-          <name>mine</name>
-        </property>
-      </activation>
-      <properties>
-        <mine>(no chapter given)</mine>
-        <chapter.src>${project.basedir}/target-mine/overlay</chapter.src>
-        <chapter.out>${project.basedir}/target-mine</chapter.out>
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <errorprone.options>-XepDisableAllChecks</errorprone.options>
-        <mdep.analyze.skip>true</mdep.analyze.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>overlay</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <fail message="nothing of yours to test: ${mine}/mine holds no .java file">
-                      <condition>
-                        <resourcecount count="0">
-                          <fileset dir="${maven.multiModuleProjectDirectory}/${mine}/mine" includes="**/*.java" erroronmissingdir="false"/>
-                        </resourcecount>
-                      </condition>
-                    </fail>
-                    <delete dir="target-mine"/>
-                    <copy todir="target-mine/overlay">
-                      <fileset id="reference" dir="src/main/java" includes="**/*.java" erroronmissingdir="false">
-                        <present targetdir="mine" present="srconly"/>
-                      </fileset>
-                      <fileset id="yours" dir="mine" includes="**/*.java" erroronmissingdir="false"/>
-                    </copy>
-                    <resourcecount property="count.yours" refid="yours"/>
-                    <resourcecount property="count.reference" refid="reference"/>
-                    <echo level="info" message="${project.artifactId}: ${count.yours} of yours, ${count.reference} from the reference"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
 

@@ -16,8 +16,6 @@
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- Has no sources of its own: it is compiled from Proglog and what that uses of chapters 1, 4, 5 and 9. -->
-    <chapter.src>${project.build.directory}/sources</chapter.src>
     <spotless.check.skip>true</spotless.check.skip>
   </properties>
 
@@ -141,6 +139,9 @@
   </dependencies>
 
   <build>
+    <!-- It has no sources of its own: it is compiled from Proglog and what that uses of chapters 1, 4, 5 and 9. -->
+    <sourceDirectory>${project.build.directory}/sources</sourceDirectory>
+
     <resources>
       <!-- for clients in other languages -->
       <resource>
@@ -230,8 +231,8 @@
             </goals>
             <configuration>
               <target>
-                <delete dir="${chapter.src}"/>
-                <copy todir="${chapter.src}">
+                <delete dir="${project.build.sourceDirectory}"/>
+                <copy todir="${project.build.sourceDirectory}">
                   <fileset dir=".." includes="ch*/src/main/java/**/*.java">
                     <present targetdir="${project.build.outputDirectory}">
                       <regexpmapper from="^ch.*/src/main/java/(.*)\.java$" to="\1.class" handledirsep="true"/>
