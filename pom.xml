@@ -803,6 +803,28 @@
           </execution>
         </executions>
       </plugin>
+      <!-- src/main/java holds a chapter's core; these folders hold the rest of the same packages (docs/architecture.md). -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>beside-the-core</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/main/support</source>
+                <source>src/main/hardening</source>
+                <source>src/main/cli</source>
+              </sources>
+              <skipAddSourceIfMissing>true</skipAddSourceIfMissing>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
@@ -1034,6 +1056,12 @@
             <version>3.11.0</version>
             <configuration>
               <java>
+                <includes>
+                  <include>src/**/*.java</include>
+                </includes>
+                <excludes>
+                  <exclude>src/*/resources/**</exclude>
+                </excludes>
                 <googleJavaFormat>
                   <version>2.0.0</version>
                   <style>AOSP</style>

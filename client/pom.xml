@@ -180,9 +180,17 @@
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/../ch01-http-log/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch01-http-log/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch01-http-log/src/main/hardening</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../ch04-grpc/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch04-grpc/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch04-grpc/src/main/hardening</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../ch05-security/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch05-security/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch05-security/src/main/hardening</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../ch09-loadbalance/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch09-loadbalance/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../ch09-loadbalance/src/main/hardening</compileSourceRoot>
                 <compileSourceRoot>${project.build.directory}/generated-sources/protobuf</compileSourceRoot>
               </compileSourceRoots>
               <includes>
@@ -233,12 +241,12 @@
               <target>
                 <delete dir="${project.build.sourceDirectory}"/>
                 <copy todir="${project.build.sourceDirectory}">
-                  <fileset dir=".." includes="ch*/src/main/java/**/*.java">
+                  <fileset dir=".." includes="ch*/src/main/*/proglog/**/*.java">
                     <present targetdir="${project.build.outputDirectory}">
-                      <regexpmapper from="^ch.*/src/main/java/(.*)\.java$" to="\1.class" handledirsep="true"/>
+                      <regexpmapper from="^ch[^/]*/src/main/[^/]*/(.*)\.java$" to="\1.class" handledirsep="true"/>
                     </present>
                   </fileset>
-                  <regexpmapper from="^ch.*/src/main/java/(.*)$" to="\1" handledirsep="true"/>
+                  <regexpmapper from="^ch[^/]*/src/main/[^/]*/(.*)$" to="\1" handledirsep="true"/>
                 </copy>
               </target>
             </configuration>
