@@ -40,22 +40,22 @@
     <module>ch05-security</module>
     <module>ch06-observability</module>
     <module>ch07-discovery</module>
-    <module>engines/api</module>
-    <module>engines/jraft</module>
-    <module>engines/atomix</module>
+    <module>ch08-consensus/engines/api</module>
+    <module>ch08-consensus/engines/jraft</module>
+    <module>ch08-consensus/engines/atomix</module>
     <module>ch08-consensus</module>
     <module>ch09-loadbalance</module>
     <module>ch10-deploy</module>
-    <module>client</module>
-    <module>bom</module>
+    <module>ch09-loadbalance/client</module>
+    <module>tools/bom</module>
     <module>examples/one-value</module>
     <module>examples/graft</module>
     <module>examples/kv</module>
-    <module>torture</module>
-    <module>benchmarks</module>
-    <module>deploy-tests</module>
-    <module>workbook</module>
-    <module>checks</module>
+    <module>tools/torture</module>
+    <module>tools/benchmarks</module>
+    <module>tools/deploy-tests</module>
+    <module>tools/workbook</module>
+    <module>tools/checks</module>
   </modules>
 
   <properties>
@@ -653,7 +653,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- @{argLine} is filled late by jacoco -->
-            <argLine>@{argLine} "@${maven.multiModuleProjectDirectory}/test.flags" ${tests.flags}</argLine>
+            <argLine>@{argLine} "@${maven.multiModuleProjectDirectory}/tools/launcher/test.flags" ${tests.flags}</argLine>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <properties>
@@ -1035,7 +1035,7 @@
     <profile>
       <id>fuzz</id>
       <modules>
-        <module>fuzz</module>
+        <module>tools/fuzz</module>
       </modules>
     </profile>
 

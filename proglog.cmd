@@ -28,17 +28,17 @@ if /i "%KNOWN:~0,1%"=="%COMMAND:~0,1%" set "NEAREST=%KNOWN%"
 exit /b 0
 
 :do_help
-type "%ROOT%\docs\usage.txt"
+type "%ROOT%\tools\launcher\usage.txt"
 exit /b 0
 
 :do_version
-call "%ROOT%\launcher.cmd" javac.exe || exit /b 3
+call "%ROOT%\tools\launcher\launcher.cmd" javac.exe || exit /b 3
 for /f "tokens=2 delims=<>" %%v in ('findstr /b /c:"  <version>" "%ROOT%\pom.xml"') do echo proglog %%v
 for /f "tokens=2 delims==" %%v in ('findstr /b "JAVA_VERSION=" "%JAVA_HOME%\release"') do echo JDK %%~v
 exit /b 0
 
 :do_jdk
-call "%ROOT%\launcher.cmd" javac.exe || exit /b 3
+call "%ROOT%\tools\launcher\launcher.cmd" javac.exe || exit /b 3
 echo %JAVA_HOME%
 exit /b 0
 
@@ -119,7 +119,7 @@ set "MAIN=proglog.raft.sim.Main"
 goto start
 
 :do_bench
-set "MODULE=benchmarks"
+set "MODULE=tools\benchmarks"
 if "%~1"=="storage" set "MAIN=proglog.bench.StorageBench"
 if "%~1"=="rpc" set "MAIN=proglog.bench.RpcBench"
 if "%~1"=="cluster" set "MAIN=proglog.bench.ClusterBench"
@@ -133,7 +133,7 @@ goto start
 
 :do_docs
 cd /d "%ROOT%"
-set "MODULE=checks"
+set "MODULE=tools\checks"
 set "MAIN=proglog.checks.RefreshReadmes"
 goto start
 
@@ -143,18 +143,18 @@ where node >nul 2>&1 || (
     exit /b 3
 )
 if "%~1"=="serve" (
-    node "%ROOT%\book\build.js" --serve
+    node "%ROOT%\tools\book\build.js" --serve
 ) else (
-    node "%ROOT%\book\build.js"
+    node "%ROOT%\tools\book\build.js"
 )
 exit /b %ERRORLEVEL%
 
 :do_install
-call :need_jdk || exit /b 3
+call "%ROOT%\tools\launcher\launcher.cmd" javac.exe || exit /b 3
 set "GOAL=install"
 if "%~1"=="--to" set "GOAL=-Dmaven.install.skip -DaltDeploymentRepository=proglog::file:///%~f2 deploy"
 cd /d "%ROOT%"
-call mvnw.cmd -B -q -DskipTests -pl client,bom %GOAL% || exit /b 4
+call mvnw.cmd -B -q -DskipTests -pl ch09-loadbalance/client,tools/bom %GOAL% || exit /b 4
 exit /b 0
 
 :do_image
@@ -167,7 +167,7 @@ exit /b 2
 
 :do_test
 call :rest %1 %2 %3 %4 %5 %6 %7 %8 %9
-call "%ROOT%\launcher.cmd" javac.exe || exit /b 3
+call "%ROOT%\tools\launcher\launcher.cmd" javac.exe || exit /b 3
 cd /d "%ROOT%"
 rem An option with one dash is Maven's, and then all of it is for Maven.
 set "FIRST=%~1"
@@ -185,11 +185,11 @@ if errorlevel 1 (
     exit /b 4
 )
 set "PROGLOG_HOME=%ROOT%"
-"%JAVA_HOME%\bin\java.exe" -cp workbook\target\classes proglog.suite.Main %REST%
+"%JAVA_HOME%\bin\java.exe" -cp tools\workbook\target\classes proglog.suite.Main %REST%
 exit /b %ERRORLEVEL%
 
 :start
-call "%ROOT%\launcher.cmd" javac.exe || exit /b 3
+call "%ROOT%\tools\launcher\launcher.cmd" javac.exe || exit /b 3
 call :is_built || call :build || exit /b 4
 set "REST="
 :more
@@ -204,7 +204,7 @@ for %%J in ("%ROOT%\%MODULE%\target\lib\ch*.jar") do call set "OURS=%%OURS%%%%~J
 rem PROGLOG_MINE: the classes of a reader of the course, in the place of ours.
 set "MINE="
 if defined PROGLOG_MINE set "MINE=%PROGLOG_MINE%;"
-"%JAVA_HOME%\bin\java.exe" "@%ROOT%\jvm.flags" -cp "%MINE%%ROOT%\%MODULE%\target\classes;%OURS%%ROOT%\%MODULE%\target\lib\*" %MAIN% %REST%
+"%JAVA_HOME%\bin\java.exe" "@%ROOT%\tools\launcher\jvm.flags" -cp "%MINE%%ROOT%\%MODULE%\target\classes;%OURS%%ROOT%\%MODULE%\target\lib\*" %MAIN% %REST%
 exit /b %ERRORLEVEL%
 
 :rest
@@ -213,7 +213,7 @@ exit /b 0
 
 rem Maven leaves the file target\built behind, dated when that build began.
 :is_built
-powershell -NoProfile -Command "Set-Location -LiteralPath $env:ROOT; $b = Get-Item ($env:MODULE + '/target/built') -ErrorAction Ignore; if (-not $b -or (Get-ChildItem pom.xml, */pom.xml, ($env:MODULE + '/pom.xml'), */src/main, engines/*/pom.xml, engines/*/src/main, ($env:MODULE + '/src/main') -Recurse | Where-Object LastWriteTime -gt $b.LastWriteTime | Select-Object -First 1)) { exit 1 }"
+powershell -NoProfile -Command "Set-Location -LiteralPath $env:ROOT; $b = Get-Item ($env:MODULE + '/target/built') -ErrorAction Ignore; if (-not $b -or (Get-ChildItem pom.xml, */pom.xml, ($env:MODULE + '/pom.xml'), */src/main, ch08-consensus/engines/*/pom.xml, ch08-consensus/engines/*/src/main, ($env:MODULE + '/src/main') -Recurse | Where-Object LastWriteTime -gt $b.LastWriteTime | Select-Object -First 1)) { exit 1 }"
 exit /b %ERRORLEVEL%
 
 :build

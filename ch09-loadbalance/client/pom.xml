@@ -8,6 +8,7 @@
     <groupId>dev.proglog</groupId>
     <artifactId>proglog-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>proglog-client</artifactId>
@@ -145,10 +146,10 @@
     <resources>
       <!-- for clients in other languages -->
       <resource>
-        <directory>../ch04-grpc/src/main/proto</directory>
+        <directory>../../ch04-grpc/src/main/proto</directory>
       </resource>
       <resource>
-        <directory>../ch09-loadbalance/src/main/proto</directory>
+        <directory>../../ch09-loadbalance/src/main/proto</directory>
       </resource>
     </resources>
 
@@ -164,8 +165,8 @@
             </goals>
             <configuration>
               <sourceDirectories>
-                <sourceDirectory>${project.basedir}/../ch04-grpc/src/main/proto</sourceDirectory>
-                <sourceDirectory>${project.basedir}/../ch09-loadbalance/src/main/proto</sourceDirectory>
+                <sourceDirectory>${project.basedir}/../../ch04-grpc/src/main/proto</sourceDirectory>
+                <sourceDirectory>${project.basedir}/../../ch09-loadbalance/src/main/proto</sourceDirectory>
               </sourceDirectories>
             </configuration>
           </execution>
@@ -179,18 +180,18 @@
             <id>default-compile</id>
             <configuration>
               <compileSourceRoots>
-                <compileSourceRoot>${project.basedir}/../ch01-http-log/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch01-http-log/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch01-http-log/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch04-grpc/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch04-grpc/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch04-grpc/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch05-security/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch05-security/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch05-security/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch09-loadbalance/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch09-loadbalance/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../ch09-loadbalance/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/support</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/hardening</compileSourceRoot>
                 <compileSourceRoot>${project.build.directory}/generated-sources/protobuf</compileSourceRoot>
               </compileSourceRoots>
               <includes>
@@ -224,7 +225,7 @@
               <target>
                 <mkdir dir="${project.build.outputDirectory}"/>
                 <dependset>
-                  <srcfileset dir="${project.basedir}/.." includes="ch01-*/src/main/**,ch04-*/src/main/**,ch05-*/src/main/**,ch09-*/src/main/**,client/pom.xml"/>
+                  <srcfileset dir="${project.basedir}/../.." includes="ch01-*/src/main/**,ch04-*/src/main/**,ch05-*/src/main/**,ch09-*/src/main/**,ch09-*/client/pom.xml"/>
                   <targetfileset dir="${project.build.outputDirectory}" includes="**/*.class"/>
                 </dependset>
               </target>
@@ -241,7 +242,7 @@
               <target>
                 <delete dir="${project.build.sourceDirectory}"/>
                 <copy todir="${project.build.sourceDirectory}">
-                  <fileset dir=".." includes="ch*/src/main/*/proglog/**/*.java">
+                  <fileset dir="../.." includes="ch*/src/main/*/proglog/**/*.java">
                     <present targetdir="${project.build.outputDirectory}">
                       <regexpmapper from="^ch[^/]*/src/main/[^/]*/(.*)\.java$" to="\1.class" handledirsep="true"/>
                     </present>

@@ -60,7 +60,7 @@ function collect() {
     else write(placeOf(page), wide.has(page) ? `---\naside: false\npageClass: wide\n---\n\n${text}` : text)
   }
   write('glossary', glossary((line, file) => relink(line, file, needed, repository)))
-  write('commands', `# The commands\n\nWhat \`./proglog help\` prints.\n\n\`\`\`text\n${read('docs/usage.txt').trimEnd()}\n\`\`\`\n`)
+  write('commands', `# The commands\n\nWhat \`./proglog help\` prints.\n\n\`\`\`text\n${read('tools/launcher/usage.txt').trimEnd()}\n\`\`\`\n`)
   const list = decisions.map((file) => `- [${titleOf(file)}](/${placeOf(file)})`)
   write('docs/decisions/index', `# Decisions\n\nWhat was decided and why, a page each.\n\n${list.join('\n')}\n`)
   for (const source of needed.sources) write(`source/${source}`, sourcePage(source))

@@ -8,6 +8,7 @@
     <groupId>dev.proglog</groupId>
     <artifactId>proglog-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>checks</artifactId>

@@ -3,6 +3,7 @@
 #   root      their folder
 #   program   how they are called, for messages
 #   need      what they need, and tool, a program by which it is known: a JDK 25 has javac
+#   flags     the file with the JVM's flags
 #   acl       the folder of the default access list
 
 # A systemd unit without User= has none, and Maven needs one, too.
@@ -23,8 +24,6 @@ case $root in
         root=$link
         ;;
 esac
-
-flags=$root/jvm.flags
 
 is_java_25() {
     [ -x "$1/bin/$tool" ] && grep -q '^JAVA_VERSION="25[".]' "$1/release" 2>/dev/null
@@ -173,9 +172,9 @@ add_jars() {
 # make_cache <file>: for the jars of $path. A node is started, used and stopped. That the cache cannot be made is no failure.
 # Classes are loaded when they are used: a command needs a fifth of a node's.
 make_cache() {
-    [ ! -t 2 ] || printf 'preparing quick starts, once ...' >&2
+    [ ! -t 2 ] || printf 'making the ahead-of-time cache, once ...' >&2
     mkdir -p "${1%/*}"
-    (cd "${1%/*}" && "$JAVA_HOME/bin/java" "@$root/jvm.flags" -Xmx512m -XX:-AOTClassLinking "-XX:AOTCacheOutput=$1.new" -cp "$path" proglog.cli.Rehearsal &&
+    (cd "${1%/*}" && "$JAVA_HOME/bin/java" "@$flags" -Xmx512m -XX:-AOTClassLinking "-XX:AOTCacheOutput=$1.new" -cp "$path" proglog.cli.Rehearsal &&
         mv "$1.new" "$1") >"${1%/*}/aot-training.log" 2>&1 </dev/null || true
     [ ! -t 2 ] || printf '\r\033[K' >&2
 }
@@ -191,8 +190,8 @@ run_command() {
     [ -z "$cache" ] || export PROGLOG_CACHE="$cache" # for the nodes that it starts
     quick=
     case $1 in
-        produce | consume | backup | serve) ;; # only the better compiler uses the processor's AES
-        *) quick=-XX:TieredStopAtLevel=1 ;; # over before the better compiler would pay
+        produce | consume | backup | serve) ;; # only C2 uses the processor's AES
+        *) quick=-XX:TieredStopAtLevel=1 ;; # over before C2 would pay
     esac
     exec "$JAVA_HOME/bin/java" "@$flags" ${quick:+"$quick"} \
         ${cache:+"-XX:AOTCache=$cache" -Xlog:aot=off -Xlog:cds=off} -cp "$path" proglog.cli.Main "$@"

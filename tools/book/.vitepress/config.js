@@ -46,8 +46,8 @@ export default withMermaid(
       logo: '/log.svg',
       nav: [
         { text: 'Chapters', link: `/${placeOf(chapters[0]).replace(/index$/, '')}`, activeMatch: '^/ch\\d\\d' },
-        { text: 'Measured', link: '/benchmarks/RESULTS' },
-        { text: 'Architecture', link: '/ARCHITECTURE' },
+        { text: 'Measured', link: '/docs/performance' },
+        { text: 'Architecture', link: '/docs/architecture' },
         { text: 'Glossary', link: '/glossary' },
       ],
       sidebar: sidebar(),

@@ -1,4 +1,4 @@
-// What the build of the book refuses: node --test book/lib/book.test.js
+// What the build of the book refuses: node --test tools/book/lib/book.test.js
 import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

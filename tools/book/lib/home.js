@@ -47,7 +47,7 @@ export function home(text) {
       actions: [
         { theme: 'brand', text: 'Begin with chapter 1', link: cards[0].link },
         { theme: 'alt', text: 'Start a cluster', link: `#${slugify(TRY)}` },
-        { theme: 'alt', text: 'The life of a record', link: '/ARCHITECTURE#the-life-of-a-record' },
+        { theme: 'alt', text: 'The life of a record', link: '/docs/architecture#the-life-of-a-record' },
       ],
     },
     features: cards,

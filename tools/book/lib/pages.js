@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..')
+export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..')
 
 const files = (folder, pattern) =>
   readdirSync(join(root, folder))
@@ -36,15 +36,15 @@ const RUN = [
   'docs/cloud.md',
   'ch10-deploy/kind/README.md',
   'docs/comparison.md',
-  'SECURITY.md',
+  '.github/SECURITY.md',
   'CHANGELOG.md',
 ]
-const MEASURED = ['benchmarks/RESULTS.md', 'docs/torture.md', 'docs/mutations.md']
-const placed = new Set([...RUN, ...MEASURED])
+const MEASURED = ['docs/performance.md', 'docs/torture.md', 'docs/mutations.md']
+const placed = new Set([...RUN, ...MEASURED, 'docs/architecture.md'])
 
 // A group of the navigation: a title and pages, which are files of the repository or made by the build ("/glossary").
 export const groups = [
-  { text: 'Begin', pages: ['README.md', 'ARCHITECTURE.md', '/glossary'] },
+  { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
   { text: 'Chapters', pages: chapters },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'Run it', pages: ['/commands', ...RUN] },
@@ -53,9 +53,8 @@ export const groups = [
     text: 'How it is made',
     pages: [
       ...files('docs', /\.md$/).filter((file) => !placed.has(file)),
-      'STYLE.md',
-      'CONTRIBUTING.md',
-      'workbook/README.md',
+      '.github/CONTRIBUTING.md',
+      'tools/workbook/README.md',
       'ch10-deploy/THIRD-PARTY.md',
     ],
   },
@@ -67,14 +66,14 @@ export const made = { '/glossary': 'Glossary', '/commands': 'The commands', '/do
 export { chapters, decisions }
 
 /** Pages of wide tables: they get the room of the outline. */
-export const wide = new Set(['benchmarks/RESULTS.md', 'ARCHITECTURE.md', 'docs/limits.md', 'docs/operating.md'])
+export const wide = new Set(['docs/performance.md', 'docs/architecture.md', 'docs/limits.md', 'docs/operating.md'])
 
 /** The pages that are files of the repository. */
 export const pages = groups.flatMap((group) => group.pages).filter((page) => !page.startsWith('/'))
 
 /** Where a file's page is in the site, without `.html`. */
 export function placeOf(file) {
-  return file === 'README.md' ? 'index' : file.replace(/README\.md$/, 'index').replace(/\.md$/, '')
+  return file === 'README.md' ? 'index' : file.replace(/^\.github\//, '').replace(/README\.md$/, 'index').replace(/\.md$/, '')
 }
 
 /** What the navigation calls a page. */

@@ -19,9 +19,14 @@ import java.util.stream.Collectors;
 /// @param cache Java's ahead-of-time cache for that class path, if it exists
 record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cache) {
 
+    private static final String IN_THE_SOURCES = "tools/launcher";
+
     /// The launcher with the Java and class path of this process.
     static NodeLauncher of(CommandContext context) throws IOException {
-        Path flags = context.home().resolve("jvm.flags");
+        Path flags = context.home().resolve("jvm.flags"); // of a distribution
+        if (Files.isDirectory(context.home().resolve(IN_THE_SOURCES))) {
+            flags = context.home().resolve(IN_THE_SOURCES).resolve("jvm.flags");
+        }
         if (!Files.exists(flags)) {
             throw new IOException(
                     "no file %s: start this with ./proglog, or set PROGLOG_HOME to the project's directory"

@@ -87,7 +87,7 @@ final class LocalClusterTest {
     // A node lives for seconds here, like a JVM that runs tests.
     private Path quickHome() throws IOException {
         Path home = Files.createDirectory(folder.resolve("home"));
-        Files.copy(TestCli.ROOT.resolve("test.flags"), home.resolve("jvm.flags"));
+        Files.copy(TestCli.ROOT.resolve("tools/launcher/test.flags"), home.resolve("jvm.flags"));
         return home;
     }
 

@@ -48,7 +48,7 @@ final class BenchOptions {
     @Option(
             names = "--results",
             paramLabel = "FILE",
-            description = "Put a table of the figures into this file, as in benchmarks/RESULTS.md.")
+            description = "Put a table of the figures into this file, as in docs/performance.md.")
     private Optional<Path> results = Optional.empty();
 
     @Option(names = "--check", description = "Fail when a target is missed.")

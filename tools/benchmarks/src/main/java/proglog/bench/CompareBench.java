@@ -46,8 +46,8 @@ import proglog.grpc.StatusLine;
             "Examples:",
             "  proglog bench compare --quick",
             "  proglog bench compare --only latency --systems kafka-sync,etcd",
-            "  proglog bench compare --json benchmarks/results-compare.json --results"
-                    + " benchmarks/RESULTS.md",
+            "  proglog bench compare --json tools/benchmarks/results-compare.json --results"
+                    + " docs/performance.md",
             "",
             "Exit code: 0; 2 when the options are wrong or nothing could be measured."
         })

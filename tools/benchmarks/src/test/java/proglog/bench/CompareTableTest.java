@@ -69,7 +69,7 @@ class CompareTableTest {
         CompareReport published =
                 CompareReport.parse(Files.readString(Path.of("results-compare.json")));
 
-        assertThat(Files.readString(Path.of("RESULTS.md")))
+        assertThat(Files.readString(Path.of("../../docs/performance.md")))
                 .contains(CompareTable.markdown(published));
     }
 }

@@ -42,7 +42,7 @@ class ResultsTableTest {
 
     @Test
     void replacesWhatIsBetweenTheMarks() throws Exception {
-        String text = Files.readString(Path.of("RESULTS.md"));
+        String text = Files.readString(Path.of("../../docs/performance.md"));
 
         String once = ResultsTable.replace(text, report);
 
@@ -62,7 +62,7 @@ class ResultsTableTest {
     void thePublishedTableIsThatOfThePublishedReport(String file) throws Exception {
         BenchReport published = BenchReport.parse(Files.readString(Path.of(file)));
 
-        assertThat(Files.readString(Path.of("RESULTS.md")))
+        assertThat(Files.readString(Path.of("../../docs/performance.md")))
                 .contains(ResultsTable.markdown(published));
     }
 

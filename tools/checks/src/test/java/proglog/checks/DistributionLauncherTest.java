@@ -34,7 +34,7 @@ final class DistributionLauncherTest {
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("lib"));
         Files.copy(real.resolve("ch10-deploy/distribution/proglog"), home.resolve("bin/proglog"));
-        Files.copy(real.resolve("launcher.sh"), home.resolve("lib/launcher.sh"));
+        Files.copy(real.resolve("tools/launcher/launcher.sh"), home.resolve("lib/launcher.sh"));
         Files.writeString(home.resolve("usage.txt"), "how to use it\n");
         Files.writeString(home.resolve("version"), "1.2.3\n");
         for (String jar : List.of("another.jar", "ch01-http-log.jar")) {

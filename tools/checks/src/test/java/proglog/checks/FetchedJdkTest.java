@@ -133,10 +133,10 @@ final class FetchedJdkTest {
         Path real = Repository.enclosing().root();
         Path tree = Files.createDirectories(folder.resolve("tree"));
         Files.copy(real.resolve("proglog"), tree.resolve("proglog"));
-        String launcher = Files.readString(real.resolve("launcher.sh"));
+        String launcher = Files.readString(real.resolve("tools/launcher/launcher.sh"));
         assertThat(launcher).containsPattern(" [0-9a-f]{64} ");
         Files.writeString(
-                tree.resolve("launcher.sh"),
+                Files.createDirectories(tree.resolve("tools/launcher")).resolve("launcher.sh"),
                 launcher.replaceAll(" [0-9a-f]{64} ", " " + checksum + " "));
     }
 

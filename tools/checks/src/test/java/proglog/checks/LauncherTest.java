@@ -45,9 +45,10 @@ final class LauncherTest {
         Path real = Repository.enclosing().root();
         tree = Files.createDirectories(folder.resolve("a tree")).toRealPath();
         Files.copy(real.resolve("proglog"), tree.resolve("proglog"));
-        Files.copy(real.resolve("launcher.sh"), tree.resolve("launcher.sh"));
-        Files.createDirectories(tree.resolve("docs"));
-        Files.copy(real.resolve("docs/usage.txt"), tree.resolve("docs/usage.txt"));
+        Files.createDirectories(tree.resolve("tools/launcher"));
+        for (String file : List.of("tools/launcher/launcher.sh", "tools/launcher/usage.txt")) {
+            Files.copy(real.resolve(file), tree.resolve(file));
+        }
         Files.copy(real.resolve("pom.xml"), tree.resolve("pom.xml"));
         Files.createDirectories(tree.resolve("ch03-storage/src/main/java"));
         program(tree.resolve("mvnw"), MAVEN);
@@ -133,7 +134,7 @@ final class LauncherTest {
         assertThat(mavenCalls())
                 .singleElement()
                 .asString()
-                .contains("-pl workbook,ch03-storage -am package");
+                .contains("-pl tools/workbook,ch03-storage -am package");
         assertThat(outcome.printed()).endsWith("<proglog.suite.Main>\n<--times>\n<ch03>\n");
     }
 
@@ -155,7 +156,7 @@ final class LauncherTest {
                 .endsWith("client:0.1.0-SNAPSHOT is in %s/a folder\n".formatted(tree));
         assertThat(proglog(withJdk(), "install", "here").exitCode()).isEqualTo(2);
 
-        assertThat(mavenCalls()).hasSize(2).allMatch(call -> call.contains("-pl client,bom "));
+        assertThat(mavenCalls()).hasSize(2).allMatch(call -> call.contains("-pl ch09-loadbalance/client,tools/bom "));
         assertThat(mavenCalls().getFirst()).contains(" install ");
         assertThat(mavenCalls().getLast())
                 .contains(
@@ -179,7 +180,7 @@ final class LauncherTest {
         assertThat(outcome.exitCode()).isEqualTo(7);
         assertThat(outcome.printed().lines())
                 .endsWith(
-                        "<@%s/jvm.flags>".formatted(tree),
+                        "<@%s/tools/launcher/jvm.flags>".formatted(tree),
                         "<-cp>",
                         "<%1$s/ch03-storage/target/classes:%1$s/ch03-storage/target/lib/*>"
                                 .formatted(tree),
@@ -296,9 +297,10 @@ final class LauncherTest {
         assertThat(outcome.printed()).endsWith("<proglog.cli.Main>\n<produce>\n<a file>\n");
     }
 
-    @Test
-    void buildsOnlyWhatIsMissingOrStale() throws IOException, InterruptedException {
-        Path source = Files.createFile(tree.resolve("ch03-storage/src/main/java/A.java"));
+    @ParameterizedTest
+    @ValueSource(strings = {"ch03-storage/src/main/java", "ch03-storage/src/main/support", "ch03-storage/src/main/hardening", "ch03-storage/src/main/cli", "ch01-http-log/src/main/support", "ch08-consensus/engines/jraft/src/main/java"})
+    void buildsOnlyWhatIsMissingOrStale(String sources) throws IOException, InterruptedException {
+        Path source = Files.createFile(Files.createDirectories(tree.resolve(sources)).resolve("A.java"));
 
         proglog(withJdk(), "run", "ch03");
         proglog(withJdk(), "log", "verify", "data");

@@ -14,32 +14,39 @@ import java.util.Set;
 final class PageFolder {
 
     private static final String CLUSTER = "cluster"; // where a page keeps one
-    private static final String FLAGS = "jvm.flags";
+    private static final String FLAGS = "tools/launcher/jvm.flags";
     // A launcher works in its own folder, and compares the ages of files there.
-    private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml");
-    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "target", FLAGS);
+    private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml", "jvm.flags");
+    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "target");
 
     private PageFolder() {}
 
     /// Makes `folder` look like the repository.
     static void mirror(Path root, Path folder) throws IOException {
-        Files.createDirectories(folder);
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
-            for (Path entry : entries) {
-                String name = entry.getFileName().toString();
-                if (COPIED.contains(name)) {
-                    Files.copy(entry, folder.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-                } else if (!LEFT_OUT.contains(name)) {
-                    Files.createSymbolicLink(folder.resolve(name), entry);
-                }
-            }
-        }
-        // What a page starts lives for seconds: the better compiler and collector would not pay.
+        link(root, folder, root.resolve(FLAGS));
+        // What a page starts lives for seconds: C2 and G1 would not pay.
         String quick = Files.readString(root.resolve(FLAGS)).replace("UseG1GC", "UseSerialGC");
         quick += "-XX:TieredStopAtLevel=1\n-XX:MetaspaceSize=128m\n"; // as in test.flags
         Path flags = Files.writeString(folder.resolve(FLAGS), quick);
         // A cache that is older than the flags is not used.
         Files.setLastModifiedTime(flags, Files.getLastModifiedTime(root.resolve(FLAGS)));
+    }
+
+    // Links to all entries, but the folders on the way to the file `changed` are new ones.
+    private static void link(Path source, Path folder, Path changed) throws IOException {
+        Files.createDirectories(folder);
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(source)) {
+            for (Path entry : entries) {
+                String name = entry.getFileName().toString();
+                if (COPIED.contains(name)) {
+                    Files.copy(entry, folder.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+                } else if (changed.startsWith(entry)) {
+                    link(entry, folder.resolve(name), changed);
+                } else if (!LEFT_OUT.contains(name)) {
+                    Files.createSymbolicLink(folder.resolve(name), entry);
+                }
+            }
+        }
     }
 
     /// Ends the cluster that a page left: its nodes outlive the command that started them.

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("seconds")
 final class EarlierVersionsTest {
 
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path ARCHIVE =
             Path.of("src/test/resources/proglog/learn/mine-9ac89fc7.zip");
 

@@ -30,7 +30,7 @@ final class TortureTest {
             EnumSet.complementOf(
                     EnumSet.of(
                             FaultKind.KILL_FOLLOWER, FaultKind.KILL_MAJORITY, FaultKind.KILL_ALL));
-    private static final Path ACCESS_LIST = Path.of("../ch05-security/acl");
+    private static final Path ACCESS_LIST = Path.of("../../ch05-security/acl");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int LAST_LINES = 25;
 

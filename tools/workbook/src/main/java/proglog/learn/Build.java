@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param out where the reader is told, since this takes minutes the first time
 record Build(Path root, PrintStream out) {
 
-    private static final String OURS = "workbook";
+    private static final String OURS = "tools/workbook";
 
     // [INFO] Building Proglog 3: bytes that survive 0.1.0-SNAPSHOT          [3/4]
     private static final Pattern MODULE =

@@ -36,7 +36,8 @@ public record ClassPath(List<Path> entries) {
     /// The same, but our modules' jars are replaced by the folders they were made from: a jar may
     /// be older.
     static ClassPath of(Path module) {
-        Path root = module.toAbsolutePath().resolve("..").normalize();
+        Path parent = module.toAbsolutePath().resolve("..").normalize();
+        Path root = parent.endsWith("tools") ? parent.resolve("..").normalize() : parent;
         return new ClassPath(
                 built(module).entries.stream()
                         .map(entry -> unpacked(root, entry))

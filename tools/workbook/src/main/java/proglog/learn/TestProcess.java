@@ -68,7 +68,7 @@ record TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, 
     }
 
     private List<String> command(Path jobs, Path results) {
-        Path tools = root.resolve("workbook");
+        Path tools = root.resolve("tools/workbook");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(new TestSettings(root, chapter.folder()).flags());

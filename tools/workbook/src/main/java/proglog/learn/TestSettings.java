@@ -21,7 +21,7 @@ public record TestSettings(Path root, Path module) {
     /// The flags of the tests' JVMs: those of all modules, then the module's own.
     public List<String> flags() {
         return Stream.concat(
-                        Stream.of("@" + root.resolve("test.flags")),
+                        Stream.of("@" + root.resolve("tools/launcher/test.flags")),
                         property("tests.flags").stream().flatMap(own -> Stream.of(own.split(" "))))
                 .toList();
     }

@@ -42,16 +42,16 @@ record Module(Path root, String path) {
 
     /// Whether it is what a reader of the course works with: a chapter, an engine or an example.
     boolean isCourse() {
-        return path.matches("(ch\\d\\d-|engines/|examples/).*");
+        return path.matches("(ch\\d\\d-|examples/).*");
     }
 
     /// `ch03` and `kv` as well as the whole path.
     boolean isCalled(String word) {
-        return path.equals(word) || path.startsWith(word + "-") || path.endsWith("/" + word);
+        return path.equals(word) || shortName().equals(word) || path.endsWith("/" + word);
     }
 
     /// `ch03`, `kv`
     String shortName() {
-        return path.matches("ch\\d\\d-.*") ? path.substring(0, 4) : path.replaceFirst(".*/", "");
+        return path.matches("ch\\d\\d-[^/]*") ? path.substring(0, 4) : path.replaceFirst(".*/", "");
     }
 }

@@ -15,7 +15,7 @@ final class TestSettingsTest {
         TestSettings a = module(root, "a", "<tests.flags>-Xone @two</tests.flags>");
         TestSettings b = module(root, "b", "");
         Files.writeString(root.resolve("pom.xml"), "<tests.flags/>");
-        String common = "@" + root.resolve("test.flags");
+        String common = "@" + root.resolve("tools/launcher/test.flags");
 
         assertThat(a.flags()).containsExactly(common, "-Xone", "@two");
         assertThat(b.flags()).containsExactly(common);

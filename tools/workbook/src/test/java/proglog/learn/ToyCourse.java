@@ -84,7 +84,7 @@ final class ToyCourse {
     static ToyCourse in(Path root) throws IOException {
         ToyCourse toy = new ToyCourse(root);
         toy.write("pom.xml", "");
-        toy.write("test.flags", "-XX:TieredStopAtLevel=1\n-XX:+UseSerialGC\n");
+        toy.write("tools/launcher/test.flags", "-XX:TieredStopAtLevel=1\n-XX:+UseSerialGC\n");
         toy.write("ch03-toy/pom.xml", "");
         toy.write("ch03-toy/README.md", README);
         toy.write("ch03-toy/src/main/java/proglog/toy/Calc.java", CALC);
@@ -106,9 +106,9 @@ final class ToyCourse {
                 Map.of("proglog/toy/AddTest.java", add, "proglog/toy/TwiceTest.java", twice),
                 "test-classes");
         toy.isBuilt("ch03-toy");
-        toy.write("workbook/pom.xml", "");
-        toy.write("workbook/src/Nothing.java", "");
-        toy.isBuilt("workbook");
+        toy.write("tools/workbook/pom.xml", "");
+        toy.write("tools/workbook/src/Nothing.java", "");
+        toy.isBuilt("tools/workbook");
         return toy;
     }
 

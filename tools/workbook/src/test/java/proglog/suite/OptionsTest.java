@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OptionsTest {
 
     private static final List<Module> MODULES =
-            Module.all(Path.of("..").toAbsolutePath().normalize());
+            Module.all(Path.of("../..").toAbsolutePath().normalize());
 
     private static List<String> chosen(String... words) {
         return Options.parse(words).choose(MODULES).stream().map(TestClass::simpleName).toList();

@@ -17,7 +17,7 @@ import proglog.suite.samples.Sample;
 final class WorkerProcessTest {
 
     private static final Module HERE =
-            new Module(Path.of("..").toAbsolutePath().normalize(), "workbook");
+            new Module(Path.of("../..").toAbsolutePath().normalize(), "tools/workbook");
 
     private static TestClass test(Class<?> type) {
         return new TestClass(HERE, type.getName(), Set.of(), false);

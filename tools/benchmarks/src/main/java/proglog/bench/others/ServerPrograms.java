@@ -30,15 +30,15 @@ public final class ServerPrograms {
 
     /// The programs on this machine, for the sources from which this program was started.
     public static ServerPrograms here() {
-        String home = System.getenv().getOrDefault("PROGLOG_HOME", "..");
+        String home = System.getenv().getOrDefault("PROGLOG_HOME", "../..");
         return new ServerPrograms(
                 Path.of(home), System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin");
     }
 
     /// The jars of Kafka's broker and its dependencies.
     List<Path> kafka() throws IOException, InterruptedException {
-        Path pom = sources.resolve("benchmarks/kafka/pom.xml");
-        String howTo = "./mvnw -f benchmarks/kafka/pom.xml could not download its jars";
+        Path pom = sources.resolve("tools/benchmarks/kafka/pom.xml");
+        String howTo = "./mvnw -f tools/benchmarks/kafka/pom.xml could not download its jars";
         if (!Files.exists(pom)) {
             throw new ProgramMissingException(howTo);
         }
@@ -84,7 +84,7 @@ public final class ServerPrograms {
             String howTo =
                     "no %s %s.%s or later on PATH; apt could not fetch Debian's package %s"
                             .formatted(name, major, minor, debianPackage);
-            String script = sources.resolve("benchmarks/get-debian-package").toString();
+            String script = sources.resolve("tools/benchmarks/get-debian-package").toString();
             fetch(unpacked, howTo, partial -> List.of(script, debianPackage, partial.toString()));
         }
         for (String folder : List.of("usr/bin", "usr/sbin")) {

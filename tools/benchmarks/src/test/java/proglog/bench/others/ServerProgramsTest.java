@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServerProgramsTest {
 
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("../..");
 
     @TempDir Path directory;
 
@@ -37,7 +37,7 @@ class ServerProgramsTest {
     @Test
     void unpacksAProgramThatIsNotOnPath() throws Exception {
         program(
-                "sources/benchmarks/get-debian-package",
+                "sources/tools/benchmarks/get-debian-package",
                 "mkdir -p $2/usr/sbin; cp $0 $2/usr/sbin/$1; echo fetched >> \"$2\"/../times");
         ServerPrograms programs = programs("bin");
 
@@ -53,7 +53,7 @@ class ServerProgramsTest {
 
     @Test
     void explainsHowToGetAMissingProgram() throws Exception {
-        program("sources/benchmarks/get-debian-package", "echo no apt here; exit 1");
+        program("sources/tools/benchmarks/get-debian-package", "echo no apt here; exit 1");
 
         assertThatThrownBy(() -> programs("bin").etcd())
                 .isInstanceOf(ProgramMissingException.class)
@@ -74,7 +74,7 @@ class ServerProgramsTest {
 
     @Test
     void theBrokerIsAsNewAsItsClient() throws Exception {
-        assertThat(version(ROOT.resolve("benchmarks/kafka/pom.xml"), "<version>(4[\\d.]+)<"))
+        assertThat(version(ROOT.resolve("tools/benchmarks/kafka/pom.xml"), "<version>(4[\\d.]+)<"))
                 .isEqualTo(version(ROOT.resolve("pom.xml"), "<kafka.version>([\\d.]+)<"));
     }
 

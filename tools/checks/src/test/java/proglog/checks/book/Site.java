@@ -25,9 +25,9 @@ record Site(Path folder, HttpServer server) implements AutoCloseable {
         if (built != null) {
             return serve(Path.of(built).toAbsolutePath());
         }
-        Path log = Files.createDirectories(root.resolve("book/target")).resolve("build.log");
-        assertThat(node(root, log, "book/build.js")).as(() -> text(log)).isZero();
-        return serve(root.resolve("book/target/site"));
+        Path log = Files.createDirectories(root.resolve("tools/book/target")).resolve("build.log");
+        assertThat(node(root, log, "tools/book/build.js")).as(() -> text(log)).isZero();
+        return serve(root.resolve("tools/book/target/site"));
     }
 
     private static Site serve(Path folder) throws IOException {
