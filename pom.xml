@@ -54,6 +54,8 @@
     <module>tools/torture</module>
     <module>tools/benchmarks</module>
     <module>tools/deploy-tests</module>
+    <module>tools/course</module>
+    <module>tools/course/answers</module>
     <module>tools/workbook</module>
     <module>tools/checks</module>
   </modules>
@@ -279,6 +281,11 @@
       <dependency>
         <groupId>dev.proglog</groupId>
         <artifactId>workbook</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>course</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -1058,6 +1065,9 @@
               <java>
                 <includes>
                   <include>src/**/*.java</include>
+                  <include>answer/**/*.java</include>
+                  <include>stages/**/*.java</include>
+                  <include>starter/src/**/*.java</include>
                 </includes>
                 <excludes>
                   <exclude>src/*/resources/**</exclude>
@@ -1142,6 +1152,8 @@
               <excludeArtifacts>
                 <excludeArtifact>benchmarks</excludeArtifact>
                 <excludeArtifact>checks</excludeArtifact>
+                <excludeArtifact>course</excludeArtifact>
+                <excludeArtifact>course-answers</excludeArtifact>
                 <excludeArtifact>workbook</excludeArtifact>
                 <excludeArtifact>fuzz</excludeArtifact>
                 <excludeArtifact>torture</excludeArtifact>

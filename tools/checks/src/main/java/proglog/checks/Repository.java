@@ -14,7 +14,7 @@ import java.util.Set;
 public record Repository(Path root) {
 
     private static final Set<String> NOT_OURS =
-            Set.of(".git", ".idea", ".learn", "target", "mine", "data", "node_modules");
+            Set.of(".git", ".idea", ".learn", "target", "mine", "my-proglog", "data", "node_modules");
 
     /// The tree that encloses the working directory.
     public static Repository enclosing() {
@@ -38,9 +38,12 @@ public record Repository(Path root) {
         return pages;
     }
 
-    /// The pages named `README.md`: their commands are run and their code is compiled code.
+    /// The pages `README.md` and `TASKS.md`: their commands are run, their code is compiled code.
     public List<MarkdownFile> readmes() throws IOException {
-        return pages().stream().filter(page -> page.path().endsWith("README.md")).toList();
+        return pages().stream()
+                .filter(page ->
+                        page.path().endsWith("README.md") || page.path().endsWith("TASKS.md"))
+                .toList();
     }
 
     /// Every file that is not the result of a build or of running it, sorted.
