@@ -156,7 +156,9 @@ final class LauncherTest {
                 .endsWith("client:0.1.0-SNAPSHOT is in %s/a folder\n".formatted(tree));
         assertThat(proglog(withJdk(), "install", "here").exitCode()).isEqualTo(2);
 
-        assertThat(mavenCalls()).hasSize(2).allMatch(call -> call.contains("-pl ch09-loadbalance/client,tools/bom "));
+        assertThat(mavenCalls())
+                .hasSize(2)
+                .allMatch(call -> call.contains("-pl ch09-loadbalance/client,tools/bom "));
         assertThat(mavenCalls().getFirst()).contains(" install ");
         assertThat(mavenCalls().getLast())
                 .contains(
@@ -298,9 +300,18 @@ final class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ch03-storage/src/main/java", "ch03-storage/src/main/support", "ch03-storage/src/main/hardening", "ch03-storage/src/main/cli", "ch01-http-log/src/main/support", "ch08-consensus/engines/jraft/src/main/java"})
+    @ValueSource(
+            strings = {
+                "ch03-storage/src/main/java",
+                "ch03-storage/src/main/support",
+                "ch03-storage/src/main/hardening",
+                "ch03-storage/src/main/cli",
+                "ch01-http-log/src/main/support",
+                "ch08-consensus/engines/jraft/src/main/java"
+            })
     void buildsOnlyWhatIsMissingOrStale(String sources) throws IOException, InterruptedException {
-        Path source = Files.createFile(Files.createDirectories(tree.resolve(sources)).resolve("A.java"));
+        Path source =
+                Files.createFile(Files.createDirectories(tree.resolve(sources)).resolve("A.java"));
 
         proglog(withJdk(), "run", "ch03");
         proglog(withJdk(), "log", "verify", "data");

@@ -142,7 +142,11 @@ final class BookTest {
         Path log = scratch.resolve("log");
 
         int exitCode =
-                Site.node(Repository.enclosing().root(), log, "--test", "tools/book/lib/book.test.js");
+                Site.node(
+                        Repository.enclosing().root(),
+                        log,
+                        "--test",
+                        "tools/book/lib/book.test.js");
 
         assertThat(exitCode).as(() -> Site.text(log)).isZero();
     }

@@ -53,7 +53,13 @@ record Mistake(String name, String type, List<String> breaks, String method) {
 
     /// The source of the class with this method in the place of the right one.
     String source() {
-        String source = text(SOURCES.stream().map(folder -> folder.resolve(type + ".java")).filter(Files::exists).findFirst().orElseThrow());
+        String source =
+                text(
+                        SOURCES.stream()
+                                .map(folder -> folder.resolve(type + ".java"))
+                                .filter(Files::exists)
+                                .findFirst()
+                                .orElseThrow());
         String head = method.substring(0, method.indexOf('{'));
         String anyLayout =
                 Stream.of(head.split("\\s+"))
