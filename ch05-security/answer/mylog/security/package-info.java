@@ -1,0 +1,12 @@
+/// Chapter 5: two checks stand before the service, which knows of neither.
+///
+/// [Tls] *authenticates*: the handshake admits only a client with a certificate of our authority.
+/// [AccessList] *authorizes*: it lets the name in that certificate call the methods that a line
+/// allows, and denies every other call.
+///
+/// Certificates and list are read once. A change of either takes a restart, which also ends the
+/// streams of a client that has lost its right.
+@NullMarked
+package mylog.security;
+
+import org.jspecify.annotations.NullMarked;

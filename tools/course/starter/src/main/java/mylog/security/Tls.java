@@ -1,0 +1,27 @@
+package mylog.security;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.ServerCredentials;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// gRPC's credentials, from a folder that `./proglog certs` has filled. The lesson is
+/// `ch05-security/README.md`.
+public final class Tls {
+
+    private Tls() {}
+
+    /// Stage 5a: the server shows `server.pem`, whose private key is `server-key.pem`.
+    ///
+    /// Stage 5b: it also requires a client certificate that `ca.pem` has signed.
+    public static ServerCredentials forServer(Path certs) throws IOException {
+        throw new UnsupportedOperationException("stage 5a");
+    }
+
+    /// Stage 5a: the client accepts only a server whose certificate `ca.pem` has signed.
+    ///
+    /// Stage 5b: it also shows `<name>.pem`, whose private key is `<name>-key.pem`.
+    public static ChannelCredentials forClient(Path certs, String name) throws IOException {
+        throw new UnsupportedOperationException("stage 5a");
+    }
+}
