@@ -1,0 +1,49 @@
+package mylog.observability;
+
+import io.opentelemetry.api.OpenTelemetry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import proglog.course.Log;
+
+/// Behaves as another log does, and counts, times and traces it. For many threads. The lesson is
+/// `ch06-observability/README.md`.
+public final class ObservedLog implements Log {
+
+    /// Keep `log`, and make the instruments from `telemetry`.
+    public ObservedLog(Log log, OpenTelemetry telemetry) {
+        throw new UnsupportedOperationException("stage 6a");
+    }
+
+    /// Stage 6a: count in `mylog.records` or `mylog.failures`, with `operation` = `append`.
+    ///
+    /// Stage 6b: record the seconds that it takes in `mylog.append.duration`.
+    ///
+    /// Stage 6c: run it in a span called `append`.
+    @Override
+    public long append(List<byte[]> values) throws IOException {
+        throw new UnsupportedOperationException("stage 6a");
+    }
+
+    /// Stage 6a: count in `mylog.records` or `mylog.failures`, with `operation` = `read`.
+    @Override
+    public Optional<byte[]> read(long offset) throws IOException {
+        throw new UnsupportedOperationException("stage 6a");
+    }
+
+    @Override
+    public long end() {
+        throw new UnsupportedOperationException("stage 6a");
+    }
+
+    @Override
+    public boolean await(long offset, Duration timeout) throws InterruptedException {
+        throw new UnsupportedOperationException("stage 6a");
+    }
+
+    @Override
+    public void close() throws IOException {
+        throw new UnsupportedOperationException("stage 6a");
+    }
+}
