@@ -1,4 +1,28 @@
 /// A complete node, built from all chapters: configuration, start, shutdown, backup and restore.
+///
+/// ## Design
+///
+/// [Setting] is the one list from which flags, variables, the file and the manual's table are made.
+/// [Configuration] gives each setting a value and an origin, and [AgentConfig] and [Addresses]
+/// reject what cannot work before anything starts.
+///
+/// [Agent] wires the parts by hand, starts them in order and closes them in reverse. A stopping
+/// node first reports that it is not ready, then hands over leadership, then finishes its calls. No
+/// acknowledged record depends on that order, for a node must survive `kill -9` anyway. [AdminGate]
+/// decides who may use the admin port.
+///
+/// A backup is a Raft snapshot taken after a barrier ([BackupService]), in one file with a checksum
+/// ([BackupFile]). The voters are an entry in Raft's log, so [Restore] writes one entry to make a
+/// node the only voter.
+///
+/// ## What it leaves out
+///
+/// - Changing settings at run time. Only certificates and the access list are read again; any other
+///   change needs a rolling restart.
+/// - Incremental and encrypted backups. Each backup copies the whole log, in plaintext.
+/// - Automatic recovery from a lost majority. That may lose acknowledged records, so an operator
+///   decides, and the cluster takes no appends until then.
+/// - Backup, restore and recover for engines other than `jraft`.
 @NullMarked
 package proglog.agent;
 
