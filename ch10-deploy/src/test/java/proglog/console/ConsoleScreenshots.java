@@ -1,28 +1,23 @@
 package proglog.console;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import proglog.Background;
 import proglog.Bytes;
 
-/// The pictures of `docs/console`, taken of a cluster at work: they are put into `target/console`,
-/// to be looked at.
-@Tag("slow")
-@Tag("external")
-final class ConsoleScreenshotTest {
+/// Takes the pictures of `docs/console` of a cluster at work, and puts them into
+/// `ch10-deploy/target/console`, to be looked at. `docs/console.md` has the command.
+final class ConsoleScreenshots {
 
-    private static final Path PICTURES = Path.of("target", "console");
+    private static final Path PICTURES = Path.of("ch10-deploy", "target", "console");
     private static final List<String> SAID =
             List.of(
                     "{\"user\":\"ada\",\"action\":\"login\"}",
@@ -34,8 +29,8 @@ final class ConsoleScreenshotTest {
 
     private final AtomicBoolean isOver = new AtomicBoolean();
 
-    @Test
-    void ofAClusterAtWork(@TempDir Path folder) throws Exception {
+    void main() throws Exception {
+        Path folder = Files.createTempDirectory(Files.createDirectories(PICTURES), "cluster");
         try (Browser browser = Browser.start();
                 ConsoleCluster cluster = ConsoleCluster.start(folder);
                 Background<Boolean> load = Background.start(() -> work(cluster))) {
@@ -69,7 +64,7 @@ final class ConsoleScreenshotTest {
             browser.open("http://" + cluster.leader().address() + "/console");
             record(browser);
             isOver.set(true);
-            assertThat(load.result(Duration.ofMinutes(1))).isTrue();
+            load.result(Duration.ofMinutes(1));
         }
     }
 
@@ -104,7 +99,7 @@ final class ConsoleScreenshotTest {
                 values.add(Bytes.utf8(SAID.get(chance.nextInt(SAID.size()))));
             }
             cluster.append(values);
-            java.util.concurrent.locks.LockSupport.parkNanos(30_000_000);
+            LockSupport.parkNanos(30_000_000);
         }
         return true;
     }
