@@ -8,7 +8,7 @@ import proglog.consensus.ConsensusConfig;
 
 /// The settings of a node, from flags, the environment or a file.
 ///
-/// This list is also the source of `proglog config` and of the table in the chapter's README.
+/// This list is also the source of `proglog config` and of the table in `docs/settings.md`.
 public enum Setting {
     CONFIG_FILE(
             SettingType.PATH,
@@ -129,7 +129,7 @@ public enum Setting {
         return fallback;
     }
 
-    /// The description, for `--help` and the README.
+    /// The description, for `--help` and the manual.
     public String description() {
         return description;
     }

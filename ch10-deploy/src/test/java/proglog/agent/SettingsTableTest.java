@@ -9,13 +9,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The table of settings in the chapter's README.
+/// The table of settings in `docs/settings.md`.
 final class SettingsTableTest {
 
     @Test
-    void isThatOfTheReadme() throws IOException {
+    void isThatOfTheManual() throws IOException {
         List<String> rows =
-                Files.readAllLines(Path.of("README.md")).stream()
+                Files.readAllLines(Path.of("../docs/settings.md")).stream()
                         .dropWhile(line -> !line.equals("| setting | default | description |"))
                         .skip(2)
                         .takeWhile(line -> line.startsWith("|"))
@@ -27,6 +27,12 @@ final class SettingsTableTest {
     }
 
     private static String row(Setting setting) {
+        if (setting == Setting.NODE_NAME) { // its default comes from the environment
+            return "| `node-name` | `HOSTNAME`, else `%s` | %s |"
+                    .formatted(
+                            setting.fallback(),
+                            setting.description().replace("; by default HOSTNAME", ""));
+        }
         String fallback = setting.fallback().isEmpty() ? "" : " `" + setting.fallback() + "`";
         return "| `%s` |%s | %s |".formatted(setting.key(), fallback, setting.description());
     }
