@@ -148,9 +148,10 @@ final class BatchQueueTest {
     void failsTheFirstBatchWithoutPermission() {
         List<CompletableFuture<Long>> sends = full(2);
 
-        ProducerBatch refused = queue.ended(notYou).orElseThrow();
-        Results.fail(refused, notYou);
+        Optional<ProducerBatch> refused = queue.ended(notYou);
 
+        assertThat(refused).as("no permission, none in flight: the first is refused").isPresent();
+        Results.fail(refused.orElseThrow(), notYou);
         assertThat(failure(sends.getFirst())).isSameAs(notYou);
         assertThat(sendAll()).hasSize(1);
     }
@@ -161,10 +162,12 @@ final class BatchQueueTest {
         sendAll();
         queue.answered();
 
-        ProducerBatch refused = queue.ended(notYou).orElseThrow();
-        Results.fail(refused, notYou);
+        Optional<ProducerBatch> refused = queue.ended(notYou);
 
+        assertThat(refused).as("no permission, one in flight: it is refused").isPresent();
+        Results.fail(refused.orElseThrow(), notYou);
         assertThat(failure(sends.getLast()))
+                .as("the permission was revoked after an answer: the outcome is unknown")
                 .isInstanceOf(OutcomeUnknownException.class)
                 .hasMessageEndingWith("not you");
     }

@@ -7,7 +7,7 @@ import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.security.MutualTls;
 
-/// The example in the README.
+/// The example in TASKS.md.
 final class ClientExample {
 
     private ClientExample() {}

@@ -12,7 +12,7 @@ import proglog.LoggedLines;
 @Tag("task-9.2")
 final class ClusterResolverTest {
 
-    private static final String SECTION = "see README.md, Task 9.2";
+    private static final String SECTION = "see TASKS.md, Task 9.2";
 
     @Test
     void findsTheServersAndTheLeader() {

@@ -11,7 +11,7 @@ import proglog.grpc.ServerInfo;
 @Tag("task-9.1")
 final class ClusterViewsTest {
 
-    private static final String SECTION = "see README.md, Task 9.1";
+    private static final String SECTION = "see TASKS.md, Task 9.1";
 
     private final ClusterViews views = new ClusterViews();
 

@@ -25,6 +25,7 @@ import proglog.grpc.RemoteLog;
 
 /// A client of three nodes whose leader dies or hands over, with mutual TLS.
 @Tag("cluster")
+@Tag("contract")
 final class LeaderDeathTest {
 
     private static final int RECORDS = 300;

@@ -21,6 +21,7 @@ import proglog.InMemoryLog;
 import proglog.grpc.LogReplacedException;
 
 /// A running client notices that the log at its address is another one.
+@Tag("contract")
 final class ReplacedLogTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -59,12 +59,12 @@ final class ResumingCursorTest {
     void isReadyOnlyWhenThereIsARecord() throws InterruptedException {
         log.append(Bytes.utf8("a"));
         try (var cursor = new ResumingCursor(this::failingTwice, attempts, 0)) {
-            assertThat(cursor.isReady()).isFalse();
-            assertThat(cursor.isReady()).isFalse();
+            assertThat(cursor.isReady()).as("ready, though the first server is gone").isFalse();
+            assertThat(cursor.isReady()).as("ready, though the second server is gone").isFalse();
 
-            assertThat(cursor.isReady()).isTrue();
+            assertThat(cursor.isReady()).as("ready, with a record from the third server").isTrue();
             assertThat(cursor.next().value()).isEqualTo(Bytes.utf8("a"));
-            assertThat(cursor.isReady()).isFalse();
+            assertThat(cursor.isReady()).as("ready after the last record").isFalse();
         }
     }
 
@@ -81,9 +81,9 @@ final class ResumingCursorTest {
 
         try (var early = new ResumingCursor(_ -> failing(outside), attempts, 0);
                 var stranger = new ResumingCursor(_ -> failing(refused), attempts, 0)) {
-            assertThat(early.isReady()).isTrue();
+            assertThat(early.isReady()).as("ready to fail with a deleted offset").isTrue();
             assertThatThrownBy(early::next).isSameAs(outside);
-            assertThat(stranger.isReady()).isTrue();
+            assertThat(stranger.isReady()).as("ready to fail without permission").isTrue();
             assertThatThrownBy(stranger::next).isSameAs(refused);
         }
     }

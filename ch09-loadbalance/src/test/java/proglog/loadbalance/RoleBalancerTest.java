@@ -24,7 +24,7 @@ import proglog.v1.LogGrpc;
 @Tag("task-9.2")
 final class RoleBalancerTest {
 
-    private static final String SECTION = "see README.md, Task 9.2";
+    private static final String SECTION = "see TASKS.md, Task 9.2";
     private static final String A = "10.0.0.1:1";
     private static final String B = "10.0.0.2:1";
     private static final String C = "10.0.0.3:1";

@@ -16,7 +16,7 @@ import proglog.v1.LogGrpc;
 @Tag("task-9.1")
 final class RolePickerTest {
 
-    private static final String SECTION = "see README.md, Task 9.1";
+    private static final String SECTION = "see TASKS.md, Task 9.1";
     private static final Call APPEND = Call.of(LogGrpc.getProduceMethod());
     private static final Call READ = Call.of(LogGrpc.getConsumeMethod());
     private static final Call ASK = Call.of(LogGrpc.getGetServersMethod());

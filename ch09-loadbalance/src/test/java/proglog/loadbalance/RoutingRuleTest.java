@@ -24,6 +24,6 @@ final class RoutingRuleTest {
         "grpc.health.v1.Health/Check, ANYONE"
     })
     void everyMethodHasItsServers(String method, RoutingRule expected) {
-        assertThat(RoutingRule.of(method)).as("see README.md, Task 9.1").isEqualTo(expected);
+        assertThat(RoutingRule.of(method)).as("see TASKS.md, Task 9.1").isEqualTo(expected);
     }
 }

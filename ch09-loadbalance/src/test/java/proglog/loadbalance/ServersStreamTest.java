@@ -33,7 +33,7 @@ import proglog.grpc.LogServer;
 @Tag("task-9.3")
 final class ServersStreamTest {
 
-    private static final String SECTION = "see README.md, Task 9.3";
+    private static final String SECTION = "see TASKS.md, Task 9.3";
     private static final ClusterNode A = new ClusterNode("a", "a:2", "a:1");
     private static final ClusterNode B = new ClusterNode("b", "b:2", "b:1");
 

@@ -1,6 +1,7 @@
 package proglog.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -75,7 +76,9 @@ final class AgentTest {
                     agent.close();
                     return true;
                 })) {
-            Background.until(() -> !isReady(agent));
+            assertThatCode(() -> Background.until(() -> !isReady(agent)))
+                    .as("drain reports not ready first, and serves on for drain-delay")
+                    .doesNotThrowAnyException();
             long offset = agents.withClient(agent, log -> log.append(Bytes.utf8("late")));
             assertThat(offset).isZero();
             assertThat(closing.result()).isTrue();

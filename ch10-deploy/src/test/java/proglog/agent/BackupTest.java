@@ -30,6 +30,7 @@ import proglog.consensus.LogIdentity;
 import proglog.consensus.jraft.NodeFiles;
 
 /// Backs up a running cluster and restores it.
+@Tag("contract")
 final class BackupTest {
 
     private static final int RECORDS = 200;

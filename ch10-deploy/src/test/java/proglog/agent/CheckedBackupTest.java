@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Unzipped;
@@ -32,6 +33,7 @@ import proglog.agent.v1.FileBegins;
 
 /// A backup is checked as it is written, also if the node checks nothing. The files are those that
 /// a node of commit 9ac89fc7 sent under load: their store has a hole after the snapshot's entry.
+@Tag("contract")
 final class CheckedBackupTest {
 
     private static final String STORE = "00000000000000000001.store";

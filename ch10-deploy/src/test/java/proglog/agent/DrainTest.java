@@ -1,6 +1,7 @@
 package proglog.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,9 @@ final class DrainTest {
             agents.forget(first);
             first.close();
 
+            assertThatCode(agents::leader)
+                    .as("another node leads: drain hands over leadership before it closes")
+                    .doesNotThrowAnyException();
             assertThat(agents.leader()).isNotSameAs(first);
             long offset = agents.withClient(agents.leader(), log -> log.append(Bytes.utf8("x")));
             assertThat(offset).isEqualTo(1);
