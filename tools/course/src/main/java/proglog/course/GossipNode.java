@@ -1,0 +1,19 @@
+package proglog.course;
+
+import java.io.Closeable;
+import java.net.InetSocketAddress;
+import java.util.Map;
+
+/// A [GossipProtocol] that runs on a UDP socket. For many threads.
+public interface GossipNode extends Closeable {
+
+    /// The address and the port of the socket.
+    InetSocketAddress address();
+
+    /// The living members' tags by name, this node included. The map does not change afterwards.
+    Map<String, String> members();
+
+    /// Stops the node and frees its port. Closing twice is harmless.
+    @Override
+    void close();
+}

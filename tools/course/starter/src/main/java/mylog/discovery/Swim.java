@@ -1,0 +1,53 @@
+package mylog.discovery;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import proglog.course.GossipProtocol;
+
+/// Finds the members of a cluster, and notices their deaths. It begins with heartbeats in stage 7a
+/// and becomes SWIM in stages 7b to 7d.
+///
+/// Use no thread, socket or clock here: count the ticks, and return the packets to send. Their
+/// format is yours.
+public final class Swim implements GossipProtocol {
+
+    /// @param address where the others reach this node
+    /// @param seeds addresses at which other members may be, now or later; one may be `address`
+    /// @param tag any text, which the others must learn
+    /// @param random the only source of chance to use
+    public Swim(
+            String name,
+            InetSocketAddress address,
+            List<InetSocketAddress> seeds,
+            String tag,
+            RandomGenerator random) {
+        throw new UnsupportedOperationException("stage 7a");
+    }
+
+    /// Counts one tick. Returns the packets that are due, on most ticks none.
+    @Override
+    public List<Packet> tick() {
+        throw new UnsupportedOperationException("stage 7a");
+    }
+
+    /// Reads the bytes that the `Swim` at `from` has sent. Returns the answers, if any.
+    @Override
+    public List<Packet> receive(InetSocketAddress from, byte[] bytes) {
+        throw new UnsupportedOperationException("stage 7a");
+    }
+
+    /// The tags, by name, of this node and of all members that it does not take for dead.
+    @Override
+    public Map<String, String> members() {
+        throw new UnsupportedOperationException("stage 7a");
+    }
+
+    /// The names of the members that this node suspects. There are none before stage 7c.
+    @Override
+    public Set<String> suspects() {
+        return Set.of();
+    }
+}
