@@ -1,0 +1,130 @@
+package proglog.course;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import proglog.HostPort;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Engine;
+import proglog.consensus.EngineKind;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.StateMachine;
+import proglog.consensus.atomix.AtomixConsensus;
+import proglog.consensus.course.CourseConsensus;
+import proglog.consensus.jraft.JRaftConsensus;
+import proglog.security.CertsCommand;
+import proglog.security.MutualTls;
+import proglog.security.TlsFiles;
+
+/// Starts Raft below a state machine, with its files and its connections to the other nodes.
+///
+/// ```java
+/// List<ClusterNode> nodes = Engines.localNodes("a", "b", "c");
+/// var config = ConsensusConfig.of(nodes.getFirst(), Path.of("a/raft")).withFounders(nodes);
+/// Path certs = Engines.certificates(Path.of("certs"));
+/// Consensus<Long> raft = Engines.start(EngineKind.COURSE, config, certs, machine);
+/// ```
+public final class Engines {
+
+    private static final String CLUSTER_ID = "mylog";
+    private static final String PEER = "peer";
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+    // Operating systems assign ports above these, so no connection takes that of a stopped node.
+    private static final int FIRST_PORT = 10_000;
+    private static final int LAST_PORT = 32_000;
+    private static final int PORTS_TRIED = 1_000;
+
+    private Engines() {}
+
+    /// Starts a node that listens for the others at the Raft address of `config.self()`. Closing
+    /// the result stops the node.
+    ///
+    /// @param kind `COURSE` runs the package `proglog.raft`, which in a reader's project is the
+    ///   reader's; `JRAFT` runs SOFAJRaft. A node's directory belongs to the engine that made it
+    /// @param certs a folder of `./proglog certs` or [#certificates], the same for all nodes
+    public static <R> Consensus<R> start(
+            EngineKind kind, ConsensusConfig config, Path certs, StateMachine<R> machine)
+            throws IOException {
+        HostPort address = HostPort.parse(config.self().raftAddress());
+        PeerNetwork network = network(certs);
+        AutoCloseable opened = network;
+        try {
+            var node =
+                    new NetworkedConsensus<>(engine(kind, config, network).start(machine), network);
+            opened = node;
+            network.start(new InetSocketAddress(address.host(), address.port()));
+            return node;
+        } catch (IOException | RuntimeException failure) {
+            closeAfter(failure, opened);
+            throw failure;
+        }
+    }
+
+    private static PeerNetwork network(Path certs) throws IOException {
+        try (MutualTls tls = MutualTls.open(TlsFiles.in(certs, PEER))) {
+            return PeerNetwork.open(tls, CLUSTER_ID);
+        }
+    }
+
+    private static Engine engine(EngineKind kind, ConsensusConfig config, PeerNetwork network) {
+        return switch (kind) {
+            case COURSE -> CourseConsensus.engine(config, network);
+            case JRAFT -> JRaftConsensus.engine(config, network);
+            case ATOMIX -> AtomixConsensus.engine(config, network);
+        };
+    }
+
+    private static void closeAfter(Exception failure, AutoCloseable opened) {
+        try {
+            opened.close();
+        } catch (Exception also) {
+            failure.addSuppressed(also);
+        }
+    }
+
+    /// Makes the files of `./proglog certs` in `folder`, unless it has them. Returns `folder`.
+    public static Path certificates(Path folder) throws IOException {
+        if (!Files.exists(folder.resolve(PEER + ".pem"))) {
+            StringWriter said = new StringWriter();
+            PrintWriter out = new PrintWriter(said, true);
+            var command = CertsCommand.commandLine().setOut(out).setErr(out);
+            if (command.execute("--dir", folder.toString()) != 0) {
+                throw new IOException(said.toString().strip());
+            }
+        }
+        return folder;
+    }
+
+    /// Nodes with these names, whose addresses are ports of 127.0.0.1 that are free now.
+    public static List<ClusterNode> localNodes(String... names) {
+        Iterator<String> free =
+                RandomGenerator.getDefault()
+                        .ints(PORTS_TRIED, FIRST_PORT, LAST_PORT)
+                        .distinct()
+                        .filter(Engines::isFree)
+                        .mapToObj(port -> LOOPBACK.getHostAddress() + ":" + port)
+                        .iterator();
+        return Arrays.stream(names)
+                .map(name -> new ClusterNode(name, free.next(), free.next()))
+                .toList();
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, LOOPBACK)) {
+            return socket.isBound();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}
