@@ -1,0 +1,52 @@
+package mylog.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import proglog.course.Log;
+
+/// A log in files. You write it in the stages 3a to 3h of `ch03-storage/README.md`. The file format
+/// is yours, and you may add any class.
+///
+/// Reach files only through `folder.resolve(name)`, `Files` and `FileChannel`: in the checks,
+/// `folder` is on a simulated disk.
+public final class FileLog implements Log {
+
+    /// Opens the log in `folder`, with all records that were appended before. Creates the folder if
+    /// it is missing. Ignore `segmentBytes` until stage 3g.
+    public static FileLog open(Path folder, int segmentBytes) throws IOException {
+        throw new UnsupportedOperationException("stage 3a");
+    }
+
+    /// Writes the values to the file, and returns the offset of the first one.
+    @Override
+    public long append(List<byte[]> values) throws IOException {
+        throw new UnsupportedOperationException("stage 3a");
+    }
+
+    /// The value at `offset`; empty if the log has no record there.
+    @Override
+    public Optional<byte[]> read(long offset) throws IOException {
+        throw new UnsupportedOperationException("stage 3a");
+    }
+
+    /// The offset after the last record that can be read.
+    @Override
+    public long end() {
+        throw new UnsupportedOperationException("stage 3a");
+    }
+
+    /// Waits until the record at `offset` can be read, as in chapter 1.
+    @Override
+    public boolean await(long offset, Duration timeout) throws InterruptedException {
+        throw new UnsupportedOperationException("stage 3a");
+    }
+
+    /// Closes every file that is open.
+    @Override
+    public void close() throws IOException {
+        throw new UnsupportedOperationException("stage 3a");
+    }
+}
