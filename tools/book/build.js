@@ -10,7 +10,7 @@ import { glossary } from './lib/glossary.js'
 import { home } from './lib/home.js'
 import { Needed } from './lib/links.js'
 import { convert, relink } from './lib/markdown.js'
-import { decisions, pages, placeOf, read, root, titleOf, wide } from './lib/pages.js'
+import { answerFiles, pages, placeOf, read, root, wide } from './lib/pages.js'
 
 const book = dirname(fileURLToPath(import.meta.url))
 const folder = join(book, 'target', 'pages')
@@ -43,12 +43,21 @@ function write(place, text) {
 
 const LANGUAGES = { '.md': 'md', '.java': 'java', '.proto': 'proto', '.yaml': 'yaml', '.yml': 'yaml', '.json': 'json', '.js': 'js', '.xml': 'xml', '.html': 'html', '.css': 'css', '.sh': 'sh' }
 
-function sourcePage(file) {
+const SOURCE = ['---', 'outline: false', 'aside: false', 'prev: false', 'next: false', 'pageClass: source', '---'].join('\n')
+
+function codeBlock(file) {
   const text = read(file).replace(/\n$/, '').split('\n').slice(0, sourceLines).join('\n')
   const fence = '`'.repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map((run) => run[0].length + 1)))
   const language = LANGUAGES[extname(file)] ?? (basename(file) === 'Dockerfile' ? 'docker' : 'text')
-  const front = ['outline: false', 'aside: false', 'prev: false', 'next: false', 'pageClass: source']
-  return `---\n${front.join('\n')}\n---\n\n# ${basename(file)}\n\n\`${dirname(file)}\`\n\n${fence}${language}\n${text}\n${fence}\n`
+  return `${fence}${language}\n${text}\n${fence}\n`
+}
+
+const sourcePage = (file) => `${SOURCE}\n\n# ${basename(file)}\n\n\`${dirname(file)}\`\n\n${codeBlock(file)}`
+
+// A model answer is short enough to be read on one page.
+function answerPage(answer) {
+  const files = answerFiles(answer).map((file) => `## ${basename(file)}\n\n${codeBlock(file)}`)
+  return `${SOURCE}\n\n# Model answer of chapter ${Number(answer.slice(2, 4))}\n\n\`${answer}\`\n\n${files.join('\n')}`
 }
 
 function collect() {
@@ -61,9 +70,8 @@ function collect() {
   }
   write('glossary', glossary((line, file) => relink(line, file, needed, repository)))
   write('commands', `# The commands\n\nWhat \`./proglog help\` prints.\n\n\`\`\`text\n${read('tools/launcher/usage.txt').trimEnd()}\n\`\`\`\n`)
-  const list = decisions.map((file) => `- [${titleOf(file)}](/${placeOf(file)})`)
-  write('docs/decisions/index', `# Decisions\n\nWhat was decided and why, a page each.\n\n${list.join('\n')}\n`)
   for (const source of needed.sources) write(`source/${source}`, sourcePage(source))
+  for (const answer of needed.answers) write(`source/${answer}`, answerPage(answer))
   cpSync(join(book, 'public'), join(folder, 'public'), { recursive: true })
   for (const image of needed.images) {
     const copy = join(folder, 'public', image)

@@ -8,7 +8,7 @@ import { check } from './check.js'
 import { glossary } from './glossary.js'
 import { Needed, addressOf } from './links.js'
 import { checkInclude, relink } from './markdown.js'
-import { chapters } from './pages.js'
+import { answerFiles, chapters, pages, read } from './pages.js'
 import { slugify } from './slug.js'
 import { terminals } from './terminals.js'
 
@@ -54,6 +54,18 @@ test('a link to a source makes a page of it', () => {
   const file = 'ch01-http-log/src/main/java/proglog/CommitLog.java'
   assert.equal(addressOf('src/main/java/proglog/CommitLog.java', 'ch01-http-log/README.md', needed), `/source/${file}.md`)
   assert.deepEqual([...needed.sources], [file])
+})
+
+test('a link into a model answer makes one page of it, which begins with the design', () => {
+  const needed = new Needed()
+  assert.equal(addressOf('answer/mylog/http', 'ch01-http-log/README.md', needed), '/source/ch01-http-log/answer.md')
+  assert.deepEqual([...needed.answers], ['ch01-http-log/answer'])
+  assert.equal(answerFiles('ch01-http-log/answer')[0], 'ch01-http-log/answer/mylog/http/package-info.java')
+})
+
+test('the index of the decisions links to each of them', () => {
+  const linked = [...read('docs/decisions/README.md').matchAll(/\]\((\d{4}-.*\.md)\)/g)].map((link) => `docs/decisions/${link[1]}`)
+  assert.deepEqual(linked.sort(), pages.filter((page) => /^docs\/decisions\/\d/.test(page)))
 })
 
 test('a link to a folder without a page is its words', () => {

@@ -11,15 +11,15 @@ const plain = (text) =>
 
 // What a chapter is about, in a line
 const ABOUT = {
-  1: 'The contract of a log, a log in memory, and an HTTP server that survives bad input.',
-  3: 'Files that survive power cuts, full disks and flipped bits. Callers that wait share one sync.',
-  4: 'A typed service with streams, and a client that is a log. What is known when an answer is lost?',
-  5: 'Mutual TLS, an access list, and a line in the audit log for each refusal.',
-  6: 'Metrics, traces, logs and health checks.',
-  7: 'Nodes that find each other by gossip, and why copying logs is not replication.',
+  1: 'A log in memory that threads share, served over HTTP.',
+  3: 'Files that survive power cuts and torn writes. Many threads share one sync.',
+  4: 'A typed service that streams both ways, and copes with a slow consumer.',
+  5: 'Mutual TLS, then an access list.',
+  6: 'A counter, a histogram and a span.',
+  7: 'Gossip that tells a slow link from a dead node.',
   8: 'Raft: one order of records that a majority has stored, and that no single failure undoes.',
-  9: 'A client that finds the leader, and a producer that stores each record once.',
-  10: 'Settings, draining, backup, a console, containers and Kubernetes.',
+  9: 'A client that finds the leader, and retries without storing a record twice.',
+  10: 'One node from all your parts. Start three, and kill the leader.',
 }
 
 // Where the root README says how to run it

@@ -4,11 +4,13 @@ import { join, posix } from 'node:path'
 import { pages, placeOf, root } from './pages.js'
 
 const IMAGE = /\.(png|svg|jpg|webp)$/
+const ANSWER = /^(ch\d\d-[^/]+\/answer)(\/|$)/
 const known = new Set(pages)
 
 /** What the pages made so far need beside themselves. */
 export class Needed {
   sources = new Set()
+  answers = new Set()
   images = new Set()
 }
 
@@ -20,8 +22,12 @@ export function addressOf(target, file, needed, repository) {
   if (named.startsWith('..') || !existsSync(join(root, named))) throw new Error(`${file}: no file ${target}`)
   const hash = anchor ? `#${anchor}` : ''
   if (statSync(join(root, named)).isDirectory()) {
-    if (named === 'docs/decisions') return `/docs/decisions/${hash}`
     if (known.has(`${named}/README.md`)) return `/${named}/${hash}`
+    const answer = ANSWER.exec(named)?.[1]
+    if (answer) {
+      needed.answers.add(answer)
+      return `/source/${answer}.md`
+    }
     return repository ? `${repository}/tree/main/${named}` : null
   }
   if (known.has(named)) return `/${placeOf(named)}${hash}`.replace(/\/index(#|$)/, '/$1')

@@ -26,6 +26,7 @@ export function titleOf(file) {
 }
 
 const chapters = readmes('.', /^ch\d\d-/)
+const tasks = chapters.map((file) => file.replace('README.md', 'TASKS.md'))
 const decisions = files('docs/decisions', /^\d{4}-.*\.md$/)
 const RUN = [
   'docs/installing.md',
@@ -34,6 +35,10 @@ const RUN = [
   'docs/settings.md',
   'docs/console.md',
   'docs/three-machines.md',
+  'docs/settings.md',
+  'docs/security.md',
+  'docs/console.md',
+  'docs/metrics.md',
   'docs/operating.md',
   'docs/backup.md',
   'docs/limits.md',
@@ -51,6 +56,7 @@ const placed = new Set([...RUN, ...MEASURED, 'docs/architecture.md'])
 export const groups = [
   { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
   { text: 'Chapters', pages: chapters },
+  { text: 'More tasks', collapsed: true, pages: tasks },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'Run it', pages: ['/commands', ...RUN] },
   { text: 'Measured', pages: MEASURED },
@@ -63,18 +69,27 @@ export const groups = [
       'ch10-deploy/THIRD-PARTY.md',
     ],
   },
-  { text: 'Decisions', collapsed: true, pages: ['/docs/decisions/', ...decisions] },
+  { text: 'Decisions', collapsed: true, pages: ['docs/decisions/README.md', ...decisions] },
 ].map((group) => ({ ...group, pages: group.pages.filter((page) => page.startsWith('/') || existsSync(join(root, page))) }))
 
-export const made = { '/glossary': 'Glossary', '/commands': 'The commands', '/docs/decisions/': 'All decisions' }
+export const made = { '/glossary': 'Glossary', '/commands': 'The commands' }
 
-export { chapters, decisions }
+export { chapters }
 
 /** Pages of wide tables: they get the room of the outline. */
-export const wide = new Set(['docs/performance.md', 'docs/architecture.md', 'docs/limits.md', 'docs/operating.md'])
+export const wide = new Set(['performance', 'architecture', 'limits', 'operating', 'settings', 'metrics'].map((name) => `docs/${name}.md`))
 
 /** The pages that are files of the repository. */
 export const pages = groups.flatMap((group) => group.pages).filter((page) => !page.startsWith('/'))
+
+/** The files of a folder of a model answer, the one that tells its design first. */
+export function answerFiles(folder) {
+  const all = readdirSync(join(root, folder), { withFileTypes: true })
+    .sort((a, b) => a.name.localeCompare(b.name, 'en'))
+    .flatMap((entry) => (entry.isDirectory() ? answerFiles(`${folder}/${entry.name}`) : [`${folder}/${entry.name}`]))
+  const isDesign = (file) => file.endsWith('/package-info.java')
+  return [...all.filter(isDesign), ...all.filter((file) => !isDesign(file))]
+}
 
 /** Where a file's page is in the site, without `.html`. */
 export function placeOf(file) {
@@ -85,6 +100,8 @@ export function placeOf(file) {
 export function nameOf(page) {
   if (made[page]) return made[page]
   if (page === 'README.md') return 'Welcome'
+  if (page === 'docs/decisions/README.md') return 'All decisions'
+  if (tasks.includes(page)) return `Tasks of chapter ${Number(page.slice(2, 4))}`
   return titleOf(page)
     .replace(/^Chapter (\d+): /, '$1 · ')
     .replace(/^Example: /, '')
