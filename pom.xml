@@ -317,11 +317,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!--
-        What stays although lists of vulnerable versions name it; RaftMessagingTest holds why:
-        kryo 4.0.2 (makes any class that a message names, unless told not to): Atomix 3 runs on no newer line. It is told
-        not to, and reads nothing but what nodes with a certificate of the cluster send.
-      -->
+      <!-- Kryo 4.0.2 stays although vulnerability lists name it: .github/SECURITY.md says why. -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
@@ -627,7 +623,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- A forked javac runs for seconds: the better compiler and collector would not pay. -->
+              <!-- A forked javac runs for seconds: C2 and G1 would not pay. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -1002,7 +998,7 @@
                 <param>cluster</param>
                 <param>seconds</param>
               </excludedGroups>
-              <!-- Processes live for seconds: a cheap compiler. A test that hangs because of a mutant has failed after
+              <!-- Processes live for seconds: C1 only. A test that hangs because of a mutant has failed after
                    twenty; what does not even heed an interrupt ends with its process. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent.atomic=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djunit.jupiter.execution.timeout.testable.method.default=20s</argLine>
@@ -1117,7 +1113,7 @@
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
-              <!-- it runs for seconds: the better compiler and collector would not pay -->
+              <!-- it runs for seconds: C2 and G1 would not pay -->
               <additionalJOptions>
                 <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
                 <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>

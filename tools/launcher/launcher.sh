@@ -167,7 +167,7 @@ add_jars() {
 }
 
 # What a node and a command of chapter 10 need, parsed and linked already: Java's ahead-of-time cache. A command takes two
-# thirds of the time with it. Java takes it for jars alone, in one order and of one age; without it everything works.
+# thirds of the time with it. It is optional, and valid only for jars in the same order and with the same modification times.
 #
 # make_cache <file>: for the jars of $path. A node is started, used and stopped. That the cache cannot be made is no failure.
 # Classes are loaded when they are used: a command needs a fifth of a node's.
@@ -182,7 +182,7 @@ make_cache() {
 # run_command [arguments]: the command line of chapter 10 in the place of this shell, with the jars of $path, and the cache
 # in $cache if there is one
 run_command() {
-    # Which of its outputs are a terminal, a JVM cannot tell.
+    # A JVM cannot tell which of its outputs are a terminal.
     PROGLOG_TERMINALS=
     [ ! -t 1 ] || PROGLOG_TERMINALS=1
     [ ! -t 2 ] || PROGLOG_TERMINALS=${PROGLOG_TERMINALS}2

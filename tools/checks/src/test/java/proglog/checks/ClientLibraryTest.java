@@ -150,7 +150,7 @@ final class ClientLibraryTest {
                 "MAVEN_OPTS",
                 "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "CI",
-                "true", // no cache for quick starts: it would not pay here
+                "true", // no ahead-of-time cache: it would not pay here
                 "PROGLOG_PORT",
                 String.valueOf(port),
                 "PROGLOG_CLUSTER_DIR",

@@ -58,7 +58,7 @@ final class Machines implements AutoCloseable {
         Map<String, String> environment =
                 Map.of(
                         "CI",
-                        "true", // no cache for quick starts: it would not pay here
+                        "true", // no ahead-of-time cache: it would not pay here
                         "HOME",
                         home.toString(),
                         "JAVA_HOME",

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("longest")
 final class ReadmeCommandsTest {
 
-    // Made once, for all pages: the compiled workbook, and the cache for quick starts.
+    // Made once, for all pages: the compiled workbook, and the ahead-of-time cache.
     private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
 
     @TempDir private static Path shared;

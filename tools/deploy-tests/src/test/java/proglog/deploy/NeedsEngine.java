@@ -26,7 +26,7 @@ import org.testcontainers.DockerClientFactory;
                 return ConditionEvaluationResult.enabled("an engine answers");
             }
             String why =
-                    "no container engine answers; DOCKER_HOST is " + System.getenv("DOCKER_HOST");
+                    "no container runtime answers; DOCKER_HOST is " + System.getenv("DOCKER_HOST");
             if ("true".equals(System.getenv("REQUIRE_DOCKER"))) {
                 throw new IllegalStateException(why + ", and REQUIRE_DOCKER=true");
             }
