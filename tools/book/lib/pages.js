@@ -32,6 +32,7 @@ const RUN = [
   'docs/installing.md',
   'docs/clients.md',
   'docs/java-client.md',
+  'docs/java-client.md',
   'docs/settings.md',
   'docs/console.md',
   'docs/three-machines.md',
