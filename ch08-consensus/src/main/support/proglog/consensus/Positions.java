@@ -18,10 +18,10 @@ import proglog.consensus.routing.AppendLimits;
 public final class Positions {
 
     /// The greatest number of names.
-    public static final int MAX_NAMES = 10_000;
+    public static final int MAX_NAMES = SavedPositions.MAX_NAMES;
 
     /// The greatest length of a name, in UTF-8.
-    public static final int MAX_NAME_BYTES = 255;
+    public static final int MAX_NAME_BYTES = PositionCommand.MAX_NAME_BYTES;
 
     private final Consensus<OffsetRange> consensus;
     private final LogStateMachine machine;

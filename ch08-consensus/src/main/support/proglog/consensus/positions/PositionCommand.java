@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import proglog.Bytes;
 import proglog.CorruptLogException;
-import proglog.consensus.Positions;
 
 /// The command that saves a consumer's position under a name. Immutable.
 ///
@@ -22,6 +21,9 @@ import proglog.consensus.Positions;
 /// @param offset the offset of the next record it will read
 public record PositionCommand(String name, long offset) {
 
+    /// The greatest length of a name, in UTF-8.
+    public static final int MAX_NAME_BYTES = 255;
+
     /// Its first byte, which tells it from a `BatchCommand`.
     static final byte KIND = 2;
 
@@ -30,10 +32,10 @@ public record PositionCommand(String name, long offset) {
     /// Rejects a name that is empty or too long, and a negative offset.
     public PositionCommand {
         int length = name.getBytes(StandardCharsets.UTF_8).length;
-        if (length == 0 || length > Positions.MAX_NAME_BYTES) {
+        if (length == 0 || length > MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
                     "the name of a position has 1 to %s bytes, this one %s"
-                            .formatted(Positions.MAX_NAME_BYTES, length));
+                            .formatted(MAX_NAME_BYTES, length));
         }
         if (offset < 0) {
             throw new IllegalArgumentException("a position is 0 or more, not " + offset);

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import proglog.consensus.Positions;
 
 /// The saved positions, by name. Bounded: the one that was saved longest ago is forgotten first.
 /// For one thread at a time.
@@ -19,6 +18,9 @@ import proglog.consensus.Positions;
 /// The id of the log travels as a position under a reserved name, in commands and in snapshots: a
 /// node of an earlier version would stop at a new kind of command, but it keeps this one.
 public final class SavedPositions {
+
+    /// The greatest number of names.
+    public static final int MAX_NAMES = 10_000;
 
     /// The name under which the id of the log is saved.
     public static final String LOG_ID = "(id of the log)";
@@ -33,7 +35,7 @@ public final class SavedPositions {
         }
         byName.remove(position.name());
         byName.put(position.name(), position.offset());
-        if (byName.size() > Positions.MAX_NAMES) {
+        if (byName.size() > MAX_NAMES) {
             Iterator<String> eldestFirst = byName.keySet().iterator();
             eldestFirst.next();
             eldestFirst.remove();
