@@ -16,7 +16,6 @@ import proglog.consensus.course.CourseConsensus;
 import proglog.consensus.jraft.JRaftConsensus;
 import proglog.consensus.node.LeadershipTransfer;
 import proglog.consensus.rejoin.Rejoin;
-import proglog.consensus.rejoin.Repair;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.Membership;
 import proglog.grpc.Parts;

@@ -56,6 +56,16 @@ public final class Rejoin implements AutoCloseable {
         return new Rejoin(self, network, fence);
     }
 
+    /// Marks `directory` as an empty disk, durably, whatever files it has.
+    public static void markEmpty(Path directory) throws IOException {
+        new Fence(directory).mark();
+    }
+
+    /// Asks `members` once whether the leader lets `self` rejoin with an empty disk.
+    public static boolean isAdmitted(ClusterNode self, Membership members, PeerNetwork network) {
+        return RejoinCall.isAdmitted(self, members, network);
+    }
+
     /// Whether the node's disk holds no state that its cluster counts on.
     public boolean isDiskEmpty() throws IOException {
         return fence.isDiskEmpty();

@@ -1,4 +1,4 @@
-package proglog.consensus.rejoin;
+package proglog.consensus;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,9 +7,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
-import proglog.consensus.EngineKind;
-import proglog.consensus.NodeConfig;
-import proglog.consensus.PeerNetwork;
+import proglog.consensus.rejoin.Rejoin;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.Membership;
 import proglog.security.MutualTls;
@@ -20,7 +18,7 @@ import proglog.security.MutualTls;
 /// The node first asks as one with an empty disk does ([Rejoin]). When it is admitted, the others
 /// have a leader and a majority without it, and so every acknowledged record. Until then its files
 /// may be the only ones with some record, and stay as they are.
-public final class Repair {
+final class Repair {
 
     private static final Logger logger = LoggerFactory.getLogger(Repair.class);
     private static final Duration ASK_PERIOD = Duration.ofMillis(200);
@@ -39,25 +37,25 @@ public final class Repair {
     }
 
     /// The repair of the node in `config`. Finishes one that a crash has interrupted.
-    public static Repair open(NodeConfig config, MutualTls peers) throws IOException {
+    static Repair open(NodeConfig config, MutualTls peers) throws IOException {
         DamagedFiles files = new DamagedFiles(config.consensus().directory());
         files.finish();
         return new Repair(config, peers, files);
     }
 
     /// The damage that ended the node's last process, if any did.
-    public Optional<String> notedDamage() throws IOException {
+    Optional<String> notedDamage() throws IOException {
         return files.noted();
     }
 
     /// Whether files were set aside. Such a node belongs to a cluster, and bootstraps none.
-    public boolean hasSetAside() {
+    boolean hasSetAside() {
         return Files.exists(files.aside());
     }
 
     /// Sets the node's files aside because of `damage`, if the others go on without it within a
     /// limited time. Returns whether it did.
-    public boolean setAside(String damage) throws IOException {
+    boolean setAside(String damage) throws IOException {
         if (config.engine() == EngineKind.ATOMIX) { // its journal has other files
             return false;
         }
@@ -95,8 +93,6 @@ public final class Repair {
         Duration elections = config.consensus().electionTimeout().multipliedBy(ELECTIONS);
         return Deadline.after(ALONE).poll(ASK_PERIOD, () -> members.members().size() > 1)
                 && Deadline.after(LEADERLESS.plus(elections))
-                        .poll(
-                                ASK_PERIOD,
-                                () -> RejoinCall.isAdmitted(config.self(), members, network));
+                        .poll(ASK_PERIOD, () -> Rejoin.isAdmitted(config.self(), members, network));
     }
 }

@@ -1,4 +1,4 @@
-package proglog.consensus.rejoin;
+package proglog.consensus;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import proglog.Bytes;
+import proglog.consensus.rejoin.Rejoin;
 import proglog.storage.DurableFiles;
 
 /// Sets the files of a node aside, so that its disk counts as empty. Immutable, but for the files.
@@ -69,7 +70,7 @@ record DamagedFiles(Path directory) {
         if (!Files.exists(unfinished())) {
             return;
         }
-        new Fence(directory).mark();
+        Rejoin.markEmpty(directory);
         for (Path file : state()) {
             DurableFiles.rename(file, unfinished().resolve(file.getFileName()));
         }

@@ -1,4 +1,4 @@
-package proglog.consensus.rejoin;
+package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.rejoin.Rejoin;
 
 final class DamagedFilesTest {
 
@@ -20,7 +21,7 @@ final class DamagedFilesTest {
     }
 
     @Test
-    void finishesAMoveThatACrashHasInterrupted() throws IOException {
+    void finishesAMoveThatACrashHasInterrupted(@TempDir Path certificates) throws IOException {
         create("damaged.new/vote", "log/1.store", "node");
 
         new DamagedFiles(directory).finish();
@@ -28,7 +29,10 @@ final class DamagedFilesTest {
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("damaged", "new", "node");
         assertThat(directory.resolve("damaged").toFile().list())
                 .containsExactlyInAnyOrder("vote", "log");
-        assertThat(new Fence(directory).isDiskEmpty()).isTrue();
+        try (PeerNetwork network = TestCertificates.make(certificates).network("ours")) {
+            ClusterNode self = new ClusterNode("a", "a:1", "a:2");
+            assertThat(Rejoin.fence(self, directory, network).isDiskEmpty()).isTrue();
+        }
     }
 
     @Test
