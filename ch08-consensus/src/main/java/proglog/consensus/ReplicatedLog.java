@@ -24,7 +24,6 @@ import proglog.consensus.records.CopiedRecords;
 import proglog.consensus.records.RaftLogReader;
 import proglog.consensus.records.ReadConsistency;
 import proglog.consensus.records.ReplicaReads;
-import proglog.consensus.records.Standstill;
 import proglog.consensus.routing.Acknowledged;
 import proglog.consensus.routing.Acknowledgement;
 import proglog.consensus.routing.AppendLimits;

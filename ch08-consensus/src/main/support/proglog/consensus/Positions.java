@@ -72,7 +72,7 @@ public final class Positions {
     }
 
     /// The id of the log, as far as this node has applied it; 0 if there is none yet.
-    long logId() {
+    public long logId() {
         return machine.position(SavedPositions.LOG_ID).orElse(0);
     }
 }

@@ -9,14 +9,15 @@ import proglog.OffsetRange;
 import proglog.observability.Telemetry;
 
 /// A replicated log on a scripted consensus, and a real network. For many threads.
-record ScriptedNode(
+public record ScriptedNode(
         String name,
         ReplicatedLog log,
         ScriptedConsensus<OffsetRange> consensus,
         PeerNetwork network)
         implements AutoCloseable {
 
-    static ScriptedNode start(TestCertificates certificates, String name) throws IOException {
+    public static ScriptedNode start(TestCertificates certificates, String name)
+            throws IOException {
         return start(certificates, name, Duration.ofSeconds(30));
     }
 

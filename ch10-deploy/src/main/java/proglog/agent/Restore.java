@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import proglog.consensus.EngineKind;
-import proglog.consensus.LogIdentity;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
 import proglog.consensus.jraft.NodeFiles.LastEntry;
+import proglog.consensus.positions.PositionCommand;
 
 /// Restores and recovers a node that is not running. Immutable.
 ///
@@ -27,7 +27,7 @@ public record Restore(AgentConfig config) {
                 files.finishRestore(
                         config.node().consensus(),
                         config.node().clusterId(),
-                        List.of(LogIdentity.newId()));
+                        List.of(PositionCommand.newLogId()));
         return "restored the records %s into %s, node '%s' of cluster '%s'"
                 .formatted(
                         held.offsets(),

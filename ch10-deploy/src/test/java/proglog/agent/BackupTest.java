@@ -26,7 +26,6 @@ import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.ProducerSequence;
-import proglog.consensus.LogIdentity;
 import proglog.consensus.jraft.NodeFiles;
 
 /// Backs up a running cluster and restores it.
@@ -130,8 +129,8 @@ final class BackupTest {
     }
 
     private static long logId(Agent agent) {
-        Background.until(() -> TestAgents.leads(agent) && LogIdentity.of(agent.log()) != 0);
-        return LogIdentity.of(agent.log());
+        Background.until(() -> TestAgents.leads(agent) && agent.log().positions().logId() != 0);
+        return agent.log().positions().logId();
     }
 
     @Test

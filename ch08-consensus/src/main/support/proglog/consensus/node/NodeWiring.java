@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 import proglog.consensus.AcknowledgementTrailers;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusMetrics;
-import proglog.consensus.LogIdentity;
 import proglog.consensus.NodeConfig;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
@@ -73,7 +72,7 @@ public final class NodeWiring {
                         ReplicatedNode.join(config, peers, telemetry, services),
                         ReplicatedNode::close);
         parts.add(LogIdentity.start(node.log()), LogIdentity::close);
-        logId = () -> LogIdentity.of(node.log());
+        logId = node.log().positions()::logId;
         Consensus<?> consensus = node.log().consensus();
         parts.add(ConsensusMetrics.show(consensus, telemetry.meter()), ConsensusMetrics::close);
         NodeChecks.add(health, consensus, config.self());

@@ -2,6 +2,7 @@ package proglog.consensus.positions;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 
@@ -40,6 +41,12 @@ public record PositionCommand(String name, long offset) {
         if (offset < 0) {
             throw new IllegalArgumentException("a position is 0 or more, not " + offset);
         }
+    }
+
+    /// A command that gives a log a new, random id: see [SavedPositions#LOG_ID].
+    public static Bytes newLogId() {
+        long id = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+        return new PositionCommand(SavedPositions.LOG_ID, id).encode();
     }
 
     /// Whether `command` saves a position.

@@ -89,7 +89,7 @@ public final class ScriptedConsensus<R> implements Consensus<R> {
     }
 
     /// Makes it store and commit every later proposal at once.
-    void commitAtOnce() {
+    public void commitAtOnce() {
         commitsAtOnce = true;
     }
 

@@ -1,4 +1,4 @@
-package proglog.consensus.records;
+package proglog.consensus;
 
 import java.time.Instant;
 import proglog.Appender;

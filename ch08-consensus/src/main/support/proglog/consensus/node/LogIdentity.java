@@ -1,19 +1,21 @@
-package proglog.consensus;
+package proglog.consensus.node;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import proglog.Bytes;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.consensus.Consensus;
+import proglog.consensus.Leadership;
+import proglog.consensus.Positions;
+import proglog.consensus.ReplicatedLog;
 import proglog.consensus.positions.PositionCommand;
-import proglog.consensus.positions.SavedPositions;
 
 /// The id by which a client tells a log from another at the same address: a random number in the
 /// replicated state. The first leader that finds none proposes it, and only a restore replaces it.
 /// For many threads.
-public final class LogIdentity implements AutoCloseable {
+final class LogIdentity implements AutoCloseable {
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
@@ -28,28 +30,17 @@ public final class LogIdentity implements AutoCloseable {
     }
 
     /// Gives `log` an id as soon as this node leads, unless it has one by then.
-    public static LogIdentity start(ReplicatedLog log) {
+    static LogIdentity start(ReplicatedLog log) {
         LogIdentity identity = new LogIdentity(log);
         identity.thread.start();
         return identity;
-    }
-
-    /// A command that gives a log a new id.
-    public static Bytes newId() {
-        long id = new SecureRandom().nextLong(1, Long.MAX_VALUE);
-        return new PositionCommand(SavedPositions.LOG_ID, id).encode();
-    }
-
-    /// The id of `log`; 0 while this node has applied none.
-    public static long of(ReplicatedLog log) {
-        return log.positions().logId();
     }
 
     // A leader has applied all entries of earlier terms, so it would know an id of theirs. Its own
     // proposals are all the same, and it does not matter how many of them are committed.
     private void run() {
         try (var _ = consensus.listen(_ -> LockSupport.unpark(thread))) {
-            Bytes command = newId();
+            Bytes command = PositionCommand.newLogId();
             while (!thread.isInterrupted()) {
                 Leadership now = consensus.leadership();
                 if (positions.logId() != 0) {

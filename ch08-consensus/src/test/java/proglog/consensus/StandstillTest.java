@@ -1,4 +1,4 @@
-package proglog.consensus.records;
+package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

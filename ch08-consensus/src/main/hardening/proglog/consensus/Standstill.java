@@ -1,4 +1,4 @@
-package proglog.consensus.records;
+package proglog.consensus;
 
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,7 @@ import proglog.OffsetOutOfRangeException;
 ///
 /// It asks the others only while readers are at the end of this node's log. Where no node advances,
 /// as in a cluster without a leader, none stands still.
-public final class Standstill {
+final class Standstill {
 
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final long PAST_END = Long.MAX_VALUE - 1;
@@ -38,7 +38,7 @@ public final class Standstill {
 
     /// @param mark how far this node can be read
     /// @param others the logs of the other voters
-    public Standstill(HighWaterMark mark, Supplier<List<CommitLog>> others) {
+    Standstill(HighWaterMark mark, Supplier<List<CommitLog>> others) {
         this(mark, others, PERIOD);
     }
 
@@ -51,7 +51,7 @@ public final class Standstill {
 
     /// `log`, the records of this node, for clients that can go elsewhere. While this node stands
     /// still it serves the records that it has, and is unavailable for those that only others have.
-    public CommitLog guard(CommitLog log) {
+    CommitLog guard(CommitLog log) {
         return new AdvancingLog(log, this);
     }
 

@@ -1,4 +1,4 @@
-package proglog.consensus;
+package proglog.consensus.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.Deadline;
+import proglog.consensus.Positions;
+import proglog.consensus.ScriptedNode;
+import proglog.consensus.TestCertificates;
 import proglog.consensus.positions.PositionCommand;
 import proglog.consensus.positions.SavedPositions;
 
@@ -23,18 +26,18 @@ final class LogIdentityTest {
     void theFirstLeaderGivesTheIdAndTheNextKeepsIt(@TempDir Path folder) throws IOException {
         try (ScriptedNode node = ScriptedNode.start(TestCertificates.make(folder), "a");
                 var _ = LogIdentity.start(node.log())) {
-            assertThat(LogIdentity.of(node.log())).isZero();
+            assertThat(node.log().positions().logId()).isZero();
 
             node.consensus().commitAtOnce();
             node.consensus().lead(1);
-            Background.until(() -> LogIdentity.of(node.log()) != 0);
-            long first = LogIdentity.of(node.log());
+            Background.until(() -> node.log().positions().logId() != 0);
+            long first = node.log().positions().logId();
             node.consensus().lead(2);
 
             try (var _ = LogIdentity.start(node.log())) {
                 Positions positions = node.log().positions();
                 positions.save("reader", 0, Deadline.never());
-                assertThat(LogIdentity.of(node.log())).isEqualTo(first);
+                assertThat(node.log().positions().logId()).isEqualTo(first);
                 assertThat(positions.all(Deadline.never())).containsOnlyKeys("reader");
                 assertThatThrownBy(() -> positions.save(SavedPositions.LOG_ID, 1, Deadline.never()))
                         .isInstanceOf(IllegalArgumentException.class);
@@ -45,7 +48,7 @@ final class LogIdentityTest {
     @Test
     void aSnapshotKeepsItHoweverManyNamesFollow() throws IOException {
         SavedPositions before = new SavedPositions();
-        PositionCommand id = PositionCommand.decode(LogIdentity.newId());
+        PositionCommand id = PositionCommand.decode(PositionCommand.newLogId());
         before.save(id);
         for (int name = 0; name <= Positions.MAX_NAMES; name++) {
             before.save(new PositionCommand("reader " + name, name));
