@@ -126,6 +126,10 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
 
     /// The latest applied position of `name`.
     OptionalLong position(String name) {
+        if (name.equals(
+                SavedPositions.LOG_ID)) { // each request asks, and must not wait for the disk
+            return positions.find(name);
+        }
         lock.lock();
         try {
             return positions.find(name);

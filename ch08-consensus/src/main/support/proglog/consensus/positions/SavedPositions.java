@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 
 /// The saved positions, by name. Bounded: the one that was saved longest ago is forgotten first.
-/// For one thread at a time.
+/// For one thread at a time, but any thread may find the id of the log.
 ///
 /// Reads do not change the order, so all replicas forget the same position.
 ///
@@ -26,7 +26,7 @@ public final class SavedPositions {
     public static final String LOG_ID = "(id of the log)";
 
     private final Map<String, Long> byName = new LinkedHashMap<>(); // the oldest save comes first
-    private long logId; // 0 if none was saved
+    private volatile long logId; // 0 if none was saved
 
     public void save(PositionCommand position) {
         if (position.name().equals(LOG_ID)) {
