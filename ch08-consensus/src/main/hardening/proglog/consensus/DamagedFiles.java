@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import proglog.Bytes;
+import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.rejoin.Rejoin;
 import proglog.storage.DurableFiles;
 
@@ -25,8 +26,10 @@ record DamagedFiles(Path directory) {
     // What the engines write. The directory's owner stays, as do files of the operator.
     private static final Pattern STATE =
             Pattern.compile(
-                    "(log|snapshots|vote|address|room|records|damage|log-course|vote-course"
-                            + "|snapshot-course)(\\.(new|old|tmp|room))?");
+                    "(log|snapshots|vote|address|room|records|log-course|vote-course"
+                            + "|snapshot-course|"
+                            + DirectoryOwner.DAMAGE_NOTE
+                            + ")(\\.(new|old|tmp|room))?");
 
     /// Where the files are afterwards.
     Path aside() {
@@ -38,7 +41,7 @@ record DamagedFiles(Path directory) {
     }
 
     private Path note() {
-        return directory.resolve("damage");
+        return directory.resolve(DirectoryOwner.DAMAGE_NOTE);
     }
 
     /// The damage that ended the node's last process, if any did.

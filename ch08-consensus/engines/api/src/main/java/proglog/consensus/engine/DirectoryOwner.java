@@ -13,6 +13,10 @@ import proglog.storage.DurableFiles;
 /// @param nodeName its name there
 public record DirectoryOwner(String clusterId, String nodeName) {
 
+    /// The file in which an engine notes damage that has ended the node, and that the next start
+    /// would not find by itself.
+    public static final String DAMAGE_NOTE = "damage";
+
     private static final String NAME = "node";
     private static final String UNFINISHED = "unfinished";
 

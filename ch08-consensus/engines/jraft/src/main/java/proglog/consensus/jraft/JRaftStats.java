@@ -25,7 +25,7 @@ final class JRaftStats {
 
     /// The figures, without a long wait for JRaft's locks: some may be old.
     ConsensusStats current() {
-        boolean isFresh = node.read(this::askIndexes).isPresent();
+        boolean isFresh = node.tryRead(this::askIndexes);
         return figures(applied.get(), isFresh && !raft.isStuck());
     }
 
@@ -33,14 +33,13 @@ final class JRaftStats {
     /// entry: JRaft's own stands still until all that was committed at once is applied, which after
     /// a start may be the whole log.
     ConsensusStats read() {
-        boolean isFresh = askIndexes();
-        return figures(Math.max(applied.get(), raft.log().appliedIndex()), isFresh);
+        askIndexes();
+        return figures(Math.max(applied.get(), raft.log().appliedIndex()), true);
     }
 
-    private boolean askIndexes() {
+    private void askIndexes() {
         ask(committed, node::getLastCommittedIndex);
         ask(applied, node::getLastAppliedLogIndex);
-        return true;
     }
 
     private ConsensusStats figures(long appliedIndex, boolean withLag) {

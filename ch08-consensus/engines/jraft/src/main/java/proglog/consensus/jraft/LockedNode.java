@@ -38,6 +38,16 @@ final class LockedNode extends NodeImpl {
         return with(readLock, READ_MILLIS, reading);
     }
 
+    /// Runs `reading` under the lock. Returns false if the lock is not free.
+    boolean tryRead(Runnable reading) {
+        return read(
+                        () -> {
+                            reading.run();
+                            return true;
+                        })
+                .isPresent();
+    }
+
     /// The result of `change` under the lock; empty if the lock is not free within some seconds.
     <T> Optional<T> change(Supplier<T> change) {
         return with(writeLock, CHANGE_MILLIS, change);

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
+import proglog.consensus.engine.DirectoryOwner;
 import proglog.storage.DurableFiles;
 
 /// Ends a node's part in its cluster, by a path that needs none of JRaft's locks and threads. For
@@ -17,10 +18,6 @@ import proglog.storage.DurableFiles;
 /// JRaft's own path leads through the thread that applies entries, and through the node's lock. A
 /// failed read can leave either waiting for ever.
 final class NodeFailure {
-
-    /// The file that tells the next start of damage which that start would not find by itself.
-    /// Chapter 8's `DamagedFiles` reads it.
-    private static final String DAMAGE = "damage";
 
     private static final Logger logger = LoggerFactory.getLogger(NodeFailure.class);
 
@@ -46,7 +43,9 @@ final class NodeFailure {
                 && !raft.isOver()
                 && raft.node().voters().size() > 2) {
             try {
-                DurableFiles.replace(directory.resolve(DAMAGE), why + System.lineSeparator());
+                DurableFiles.replace(
+                        directory.resolve(DirectoryOwner.DAMAGE_NOTE),
+                        why + System.lineSeparator());
             } catch (IOException e) {
                 logger.warn("the damage could not be noted for the next start: {}", e.toString());
             }
