@@ -49,7 +49,7 @@ final class LogIdCheck implements ServerInterceptor {
         return ours == 0
                 ? Statuses.of(
                         new LogUnavailableException("the server does not know the log's id yet"))
-                : DetailedStatus.of(
+                : DetailedStatus.status(
                         Status.Code.FAILED_PRECONDITION,
                         FailureDetails.LOG_REPLACED,
                         "the cluster has another log than before: it was restored from a backup or"

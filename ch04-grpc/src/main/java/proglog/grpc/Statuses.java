@@ -1,5 +1,6 @@
 package proglog.grpc;
 
+import static proglog.grpc.DetailedStatus.status;
 import static proglog.grpc.FailureDetails.FORGOTTEN;
 import static proglog.grpc.FailureDetails.LOG_CORRUPT;
 import static proglog.grpc.FailureDetails.LOG_UNAVAILABLE;
@@ -109,10 +110,5 @@ final class Statuses {
         return failure instanceof ProducerForgottenException
                 ? Map.of(FORGOTTEN, "producer")
                 : Map.of();
-    }
-
-    private static StatusRuntimeException status(
-            Status.Code code, String reason, String message, Map<String, String> metadata) {
-        return DetailedStatus.of(code, reason, message, metadata);
     }
 }

@@ -13,7 +13,7 @@ final class DetailedStatus {
 
     private DetailedStatus() {}
 
-    static StatusRuntimeException of(
+    static StatusRuntimeException status(
             Status.Code code, String reason, String message, Map<String, String> metadata) {
         return StatusProto.toStatusRuntimeException(
                 com.google.rpc.Status.newBuilder()
