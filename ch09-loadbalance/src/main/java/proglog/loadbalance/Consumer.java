@@ -20,21 +20,21 @@ public final class Consumer implements LogCursor {
 
     private final ResumingCursor cursor;
     private final Optional<String> name;
-    private final CommittedOffsets committed;
+    private final PositionsClient positions;
     private final SeenOffsets seen;
     private final ClientListener listener;
 
     Consumer(
             ResumingCursor cursor,
             Optional<String> name,
-            CommittedOffsets committed,
+            PositionsClient positions,
             SeenOffsets seen,
             ClientListener listener) {
         this.cursor = cursor;
         this.name = name;
-        this.committed = committed;
+        this.positions = positions;
         this.seen = seen;
-        this.listener = new GuardedListener(listener);
+        this.listener = new FailSafeClientListener(listener);
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class Consumer implements LogCursor {
     /// Commits [#position] under this consumer's name; returns when a majority of the cluster has
     /// it.
     public void save() {
-        committed.save(
+        positions.save(
                 name.orElseThrow(
                         () -> new IllegalStateException("a consumer without a name saves nothing")),
                 position());

@@ -40,7 +40,7 @@ public final class Proglog implements AutoCloseable {
     private final RemoteLog remote;
     private final Attempts attempts;
     private final CommitLog log;
-    private final CommittedOffsets committed;
+    private final PositionsClient positions;
     private final SeenOffsets seen = new SeenOffsets();
     private final Set<Producer> producers = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosing; // only ever becomes true
@@ -60,7 +60,7 @@ public final class Proglog implements AutoCloseable {
                         seen,
                         this::producer,
                         System::nanoTime);
-        this.committed = new CommittedOffsets(channel, attempts);
+        this.positions = new PositionsClient(channel, attempts);
     }
 
     /// Connects to the cluster at `target`, such as `proglog:///host:port,host:port`; one reachable
@@ -123,7 +123,7 @@ public final class Proglog implements AutoCloseable {
     /// A consumer that starts at the offset that this name committed last, or at the first record
     /// of the log; the caller closes it.
     public Consumer consumer(String name) {
-        long offset = committed.find(name).orElseGet(() -> log.offsets().first());
+        long offset = positions.find(name).orElseGet(() -> log.offsets().first());
         return consumer(offset, Optional.of(name));
     }
 
@@ -131,7 +131,7 @@ public final class Proglog implements AutoCloseable {
         return new Consumer(
                 new ResumingCursor(new ConsumerStreams(remote)::open, attempts, offset),
                 name,
-                committed,
+                positions,
                 seen,
                 listener);
     }

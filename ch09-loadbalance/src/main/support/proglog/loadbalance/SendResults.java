@@ -21,7 +21,7 @@ final class SendResults {
     private final TreeSet<Long> open = new TreeSet<>(); // numbers of batches; guarded by lock
 
     SendResults(ClientListener listener) {
-        this.listener = new GuardedListener(listener);
+        this.listener = new FailSafeClientListener(listener);
     }
 
     /// There is a new batch with this `number`.

@@ -20,7 +20,7 @@ final class ConsumerTest {
     private final ServedLog served = new ServedLog(log, () -> false, cluster);
     private final SeenOffsets seen = new SeenOffsets();
     private final CountingListener told = new CountingListener();
-    private final CommittedOffsets positions = new CommittedOffsets(served.channel(), attempts);
+    private final PositionsClient positions = new PositionsClient(served.channel(), attempts);
 
     @AfterEach
     void stop() {

@@ -14,18 +14,18 @@ import proglog.cluster.v1.GetPositionResponse;
 import proglog.cluster.v1.SavePositionRequest;
 import proglog.grpc.Failures;
 
-/// A client for the committed offsets of consumers, which the cluster keeps. For many threads.
-final class CommittedOffsets {
+/// A client for the positions of consumers, which the cluster keeps. For many threads.
+final class PositionsClient {
 
     private final Channel channel;
     private final Attempts attempts;
 
-    CommittedOffsets(Channel channel, Attempts attempts) {
+    PositionsClient(Channel channel, Attempts attempts) {
         this.channel = channel;
         this.attempts = attempts;
     }
 
-    /// Commits `offset` for the consumer `name`. Repeats the call after a failure.
+    /// Saves `offset` as the position of the consumer `name`. Repeats the call after a failure.
     void save(String name, long offset) {
         var request = SavePositionRequest.newBuilder().setName(name).setOffset(offset).build();
         var unused =

@@ -6,9 +6,9 @@ import org.slf4j.LoggerFactory;
 import proglog.LogRecord;
 
 /// Logs what a listener throws, so that it costs no record and no result. Immutable.
-record GuardedListener(ClientListener listener) implements ClientListener {
+record FailSafeClientListener(ClientListener listener) implements ClientListener {
 
-    private static final Logger logger = LoggerFactory.getLogger(GuardedListener.class);
+    private static final Logger logger = LoggerFactory.getLogger(FailSafeClientListener.class);
 
     @Override
     public void appended(int records, Duration time) {
