@@ -32,6 +32,16 @@ import proglog.ProducerSequence;
 /// A frame without records is a sync marker: it only says up to where the file is synced.
 final class Frame {
 
+    // Where each field begins. The length is at 0.
+    static final int CHECKSUM_AT = 4;
+    static final int FIRST_OFFSET_AT = 8;
+    static final int TIME_AT = 16;
+    static final int SYNCED_AT = 24;
+    static final int COUNT_AT = 32;
+    static final int MORE_AT = 36;
+    static final int PRODUCER_AT = 40;
+    static final int SEQUENCE_AT = 48;
+
     static final int HEADER_BYTES = 8;
     static final int OVERHEAD_BYTES = 56;
     static final int RECORD_OVERHEAD_BYTES = 4;
@@ -54,7 +64,7 @@ final class Frame {
         this.bytes = bytes;
         this.at = at;
         this.position = position;
-        this.time = Instant.ofEpochMilli((long) LONG.get(bytes, at + 16));
+        this.time = Instant.ofEpochMilli((long) LONG.get(bytes, at + TIME_AT));
     }
 
     /// The number of bytes after the checksum of the frame at `bytes[at]`.
@@ -63,15 +73,15 @@ final class Frame {
     }
 
     static int storedChecksum(byte[] bytes, int at) {
-        return (int) INT.get(bytes, at + 4);
+        return (int) INT.get(bytes, at + CHECKSUM_AT);
     }
 
     static long firstOffset(byte[] bytes, int at) {
-        return (long) LONG.get(bytes, at + 8);
+        return (long) LONG.get(bytes, at + FIRST_OFFSET_AT);
     }
 
     static long synced(byte[] bytes, int at) {
-        return (long) LONG.get(bytes, at + 24);
+        return (long) LONG.get(bytes, at + SYNCED_AT);
     }
 
     long position() {
@@ -102,19 +112,19 @@ final class Frame {
     }
 
     int count() {
-        return (int) INT.get(bytes, at + 32);
+        return (int) INT.get(bytes, at + COUNT_AT);
     }
 
     /// Whether the batch continues in the next frame.
     boolean hasMore() {
-        return (int) INT.get(bytes, at + 36) > 0;
+        return (int) INT.get(bytes, at + MORE_AT) > 0;
     }
 
     ProducerSequence sequence() {
-        long producer = (long) LONG.get(bytes, at + 40);
+        long producer = (long) LONG.get(bytes, at + PRODUCER_AT);
         return producer == 0
                 ? ProducerSequence.NONE
-                : new ProducerSequence(producer, (long) LONG.get(bytes, at + 48));
+                : new ProducerSequence(producer, (long) LONG.get(bytes, at + SEQUENCE_AT));
     }
 
     /// Where the first record begins in the array. [#after] gives the next ones.
@@ -172,13 +182,13 @@ final class Frame {
     byte[] cutBefore(long offset, Checksum checksum) {
         byte[] cut = Arrays.copyOfRange(bytes, at, find(offset));
         INT.set(cut, 0, cut.length - HEADER_BYTES);
-        INT.set(cut, 32, (int) (offset - firstOffset()));
-        INT.set(cut, 36, 0);
+        INT.set(cut, COUNT_AT, (int) (offset - firstOffset()));
+        INT.set(cut, MORE_AT, 0);
         if (hasMore() || offset < nextOffset()) {
-            LONG.set(cut, 40, 0L);
-            LONG.set(cut, 48, 0L);
+            LONG.set(cut, PRODUCER_AT, 0L);
+            LONG.set(cut, SEQUENCE_AT, 0L);
         }
-        INT.set(cut, 4, checksum.of(cut, 0));
+        INT.set(cut, CHECKSUM_AT, checksum.of(cut, 0));
         return cut;
     }
 }

@@ -131,14 +131,14 @@ final class FrameEncoder {
     private void closeFrame(int more) throws IOException {
         long first = next - count;
         Frame.INT.set(buffer, frame, end - frame - Frame.HEADER_BYTES);
-        Frame.LONG.set(buffer, frame + 8, first);
-        Frame.LONG.set(buffer, frame + 16, timeMillis);
-        Frame.LONG.set(buffer, frame + 24, synced);
-        Frame.INT.set(buffer, frame + 32, count);
-        Frame.INT.set(buffer, frame + 36, more);
-        Frame.LONG.set(buffer, frame + 40, sequence.producer());
-        Frame.LONG.set(buffer, frame + 48, sequence.sequence());
-        Frame.INT.set(buffer, frame + 4, checksum.of(buffer, frame));
+        Frame.LONG.set(buffer, frame + Frame.FIRST_OFFSET_AT, first);
+        Frame.LONG.set(buffer, frame + Frame.TIME_AT, timeMillis);
+        Frame.LONG.set(buffer, frame + Frame.SYNCED_AT, synced);
+        Frame.INT.set(buffer, frame + Frame.COUNT_AT, count);
+        Frame.INT.set(buffer, frame + Frame.MORE_AT, more);
+        Frame.LONG.set(buffer, frame + Frame.PRODUCER_AT, sequence.producer());
+        Frame.LONG.set(buffer, frame + Frame.SEQUENCE_AT, sequence.sequence());
+        Frame.INT.set(buffer, frame + Frame.CHECKSUM_AT, checksum.of(buffer, frame));
         if (count > 0) {
             segment.index().append((int) (first - segment.base()), position + frame);
         }
