@@ -28,22 +28,29 @@ record Build(Path root, PrintStream out) {
 
     /// Makes sure that the tests of `chapter` can be run.
     void ensure(Chapter chapter) {
-        Path tools = root.resolve(OURS);
-        if (isFresh(chapter.folder()) && isFresh(tools)) {
-            return;
-        }
-        boolean isFirst = !ClassPath.isThere(chapter.folder()) || !ClassPath.isThere(tools);
-        out.printf(
-                "building the reference of %s %s%n",
-                chapter.name(),
-                isFirst ? "once; this takes a few minutes ..." : "again: its sources changed ...");
-        Path log = root.resolve("target/learn-build.log");
-        if (maven(chapter, log) != 0) {
-            throw new StuckException(why(log));
-        }
+        ensure(chapter.name());
     }
 
-    private int maven(Chapter chapter, Path log) {
+    /// The same for any module, by its path. Returns whether it had to be built.
+    boolean ensure(String module) {
+        Path tools = root.resolve(OURS);
+        Path folder = root.resolve(module);
+        if (isFresh(folder) && isFresh(tools)) {
+            return false;
+        }
+        boolean isFirst = !ClassPath.isThere(folder) || !ClassPath.isThere(tools);
+        out.printf(
+                "building %s %s%n",
+                module.equals(CourseLibrary.MODULE) ? "the course" : "the reference of " + module,
+                isFirst ? "once; this takes a few minutes ..." : "again: its sources changed ...");
+        Path log = root.resolve("target/learn-build.log");
+        if (maven(module, log) != 0) {
+            throw new StuckException(why(log));
+        }
+        return true;
+    }
+
+    private int maven(String target, Path log) {
         String wrapper =
                 System.getProperty("os.name", "").startsWith("Windows") ? "mvnw.cmd" : "mvnw";
         List<String> command =
@@ -53,7 +60,7 @@ record Build(Path root, PrintStream out) {
                         "-DskipTests",
                         "-Derrorprone.skip",
                         "-pl",
-                        chapter.name() + "," + OURS,
+                        target + "," + OURS,
                         "-am",
                         "package");
         try {

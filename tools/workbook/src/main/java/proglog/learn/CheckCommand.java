@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// `./learn check` and `./learn carry`: a chapter's tests on the reader's classes.
-record CheckCommand(Workbook workbook, PrintStream out) {
+///
+/// @param isDebugged whether the tests wait for a debugger
+record CheckCommand(Workbook workbook, boolean isDebugged, PrintStream out) {
 
     private static final Duration FOR_A_TASK = Duration.ofSeconds(150);
     private static final Duration FOR_A_CHAPTER = Duration.ofMinutes(10);
@@ -173,12 +175,14 @@ record CheckCommand(Workbook workbook, PrintStream out) {
             overlay.compile(classPath.behind(own), classes);
             own.addFirst(classes);
         }
-        return new TestProcess(
-                workbook.course().root(),
-                chapter,
-                classPath.behind(own),
-                workbook.course().memory().resolve("run"),
-                patience);
+        TestProcess tests =
+                new TestProcess(
+                        workbook.course().root(),
+                        chapter,
+                        classPath.behind(own),
+                        workbook.course().memory().resolve("run"),
+                        patience);
+        return isDebugged ? tests.debugged(out) : tests;
     }
 
     private void requireFiles(Exercise exercise) {

@@ -142,8 +142,13 @@ final class Desk {
     }
 
     private Path fresh(String kind) throws IOException {
+        return fresh(memory.resolve(kind).resolve(chapter.name()), clock);
+    }
+
+    /// A new folder in `folder`, named after the time.
+    static Path fresh(Path folder, InstantSource clock) throws IOException {
         String stamp = STAMP.format(clock.instant().atZone(ZoneId.systemDefault()));
-        Path folder = Files.createDirectories(memory.resolve(kind).resolve(chapter.name()));
+        Files.createDirectories(folder);
         Path free = folder.resolve(stamp);
         for (int i = 2; Files.exists(free); i++) {
             free = folder.resolve("%s-%s".formatted(stamp, i));

@@ -23,11 +23,16 @@ record DoctorCommand(Course course, PrintStream out) {
         ports();
         docker();
         if (isFit) {
-            new Build(course.root(), out).ensure(course.chapters().getFirst());
+            new Build(course.root(), out).ensure(firstNeeded());
             out.println("  ok   Maven has built the course here");
         }
-        out.println(isFit ? "ready: ./learn start 1" : "not ready yet");
+        out.println(isFit ? "ready: ./learn new" : "not ready yet");
         return isFit ? 0 : 1;
+    }
+
+    private String firstNeeded() {
+        Chapter first = course.chapters().getFirst();
+        return Stage.of(first).isEmpty() ? first.name() : CourseLibrary.MODULE;
     }
 
     private boolean jdk() {
@@ -51,15 +56,23 @@ record DoctorCommand(Course course, PrintStream out) {
     }
 
     private void ports() {
+        String said = System.getenv().getOrDefault("PROGLOG_PORT", "");
+        if (!said.isEmpty()
+                && (!said.matches("[1-9]\\d{0,4}") || Integer.parseInt(said) > 65_512)) {
+            say(false, "", "PROGLOG_PORT is '%s', but must be from 1 to 65512".formatted(said));
+            return;
+        }
+        int first = said.isEmpty() ? 8400 : Integer.parseInt(said);
         List<Integer> taken =
                 IntStream.range(0, 3)
-                        .flatMap(node -> IntStream.range(0, 4).map(port -> 8400 + 10 * node + port))
+                        .flatMap(
+                                node -> IntStream.range(0, 4).map(port -> first + 10 * node + port))
                         .filter(port -> !isFree(port))
                         .boxed()
                         .toList();
         say(
                 taken.isEmpty(),
-                "the ports of a cluster of three are free (8400 to 8423)",
+                "the ports of a cluster of three are free (%s to %s)".formatted(first, first + 23),
                 "taken: %s; a cluster that runs, or set PROGLOG_PORT for another row"
                         .formatted(taken));
     }

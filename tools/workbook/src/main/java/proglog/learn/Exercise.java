@@ -1,13 +1,32 @@
 package proglog.learn;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// A task as the reference has it. Immutable.
 ///
 /// @param parts the methods it is to write; most tasks have one
-record Exercise(TaskId task, Chapter chapter, List<Part> parts) {
+record Exercise(TaskId task, Chapter chapter, List<Part> parts) implements Assignment {
+
+    @Override
+    public String id() {
+        return task.toString();
+    }
+
+    @Override
+    public String name() {
+        return "task " + task;
+    }
+
+    @Override
+    public boolean isTestedBy(Result result) {
+        return result.trial().equals(id());
+    }
+
+    @Override
+    public boolean isReaders(Result.Frame frame) {
+        return files().stream().anyMatch(file -> ("/" + file.name()).endsWith("/" + frame.file()));
+    }
 
     /// The files that it is written in, by name.
     List<Source> files() {
@@ -43,12 +62,8 @@ record Exercise(TaskId task, Chapter chapter, List<Part> parts) {
                 .collect(Collectors.joining(", "));
     }
 
-    /// What the chapter's README says about it.
-    Section section() {
-        return Section.of(Chapter.read(chapter.folder().resolve("README.md")), task);
-    }
-
-    Path hints() {
-        return chapter.folder().resolve("hints/" + task + ".md");
+    @Override
+    public Section section() {
+        return Section.of(chapter, task);
     }
 }

@@ -4,20 +4,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/// What the tests of one task say about the reader's code, in words. Immutable.
+/// What the tests of one task or stage say about the reader's code, in words. Immutable.
 ///
-/// @param outcome of this task's trial, and maybe of others'
-record Findings(Exercise exercise, TestProcess.Outcome outcome) {
+/// @param outcome of its tests, and maybe of others
+record Findings(Assignment assignment, TestProcess.Outcome outcome) {
 
     private static final int MOST_LINES = 8;
 
     private List<Result> results() {
-        return outcome.results().stream()
-                .filter(result -> result.trial().equals(exercise.task().toString()))
-                .toList();
+        return outcome.results().stream().filter(assignment::isTestedBy).toList();
     }
 
     // First of all what can be said in the fewest words: that a method is not written. Then a
@@ -33,7 +29,7 @@ record Findings(Exercise exercise, TestProcess.Outcome outcome) {
 
     private boolean isBlank(Result result) {
         return result.failure()
-                .filter(failure -> failure.message().contains(TaskId.TODO))
+                .filter(Result.Failure::isUnwritten)
                 .filter(failure -> place(failure).isPresent())
                 .isPresent();
     }
@@ -69,10 +65,8 @@ record Findings(Exercise exercise, TestProcess.Outcome outcome) {
     /// The first failure, where to read again, and what to do next.
     List<String> explanation() {
         List<String> lines = new ArrayList<>(firstFailure());
-        lines.add(
-                "read again: %s/README.md, %s"
-                        .formatted(exercise.chapter().name(), exercise.section().place()));
-        lines.add("stuck? ./learn hint " + exercise.task());
+        lines.add("read again: " + assignment.section().in(assignment.chapter()));
+        lines.add("stuck? ./learn hint " + assignment.id());
         return lines;
     }
 
@@ -96,10 +90,11 @@ record Findings(Exercise exercise, TestProcess.Outcome outcome) {
                     failed().stream()
                             .flatMap(one -> one.failure().stream())
                             .anyMatch(Result.Failure::isTimeout);
-            lines.add(
-                    isCutOff
-                            ? "a test ran out of time, so those after it were not run"
-                            : fails(failed().size(), results().size()));
+            if (isCutOff) {
+                lines.add("a test ran out of time, so those after it were not run");
+            } else if (assignment instanceof Exercise) { // a stage ends at its first failure
+                lines.add(fails(failed().size(), results().size()));
+            }
             if (first.failure().filter(Result.Failure::isStory).isPresent()) {
                 failed().stream() // one of them may be plainer than a long story
                         .skip(1)
@@ -125,13 +120,16 @@ record Findings(Exercise exercise, TestProcess.Outcome outcome) {
     }
 
     private List<String> words(Result result, Result.Failure failure) {
-        if (failure.isStory()) {
-            return failure.message().lines().toList();
-        }
         List<String> lines = new ArrayList<>();
         Optional<String> own = place(failure);
-        if (failure.message().contains(TaskId.TODO)) {
+        if (failure.isUnwritten()) {
             lines.add("        not written yet" + own.map(at -> ": " + at).orElse(""));
+            return lines;
+        }
+        if (failure.isStory()) {
+            lines.addAll(failure.message().lines().toList());
+            own.filter(_ -> assignment instanceof Stage)
+                    .ifPresent(at -> lines.add("thrown from your " + at));
             return lines;
         }
         if (!failure.type().endsWith("AssertionError")
@@ -148,7 +146,7 @@ record Findings(Exercise exercise, TestProcess.Outcome outcome) {
         failure.frames().stream()
                 .filter(frame ->
                         frame.type().equals(result.testClass())
-                                || frame.file().endsWith("Contract.java"))
+                                || frame.file().matches(".*(Contract|Checks).java"))
                 .findFirst()
                 .ifPresent(frame ->
                         lines.add(
@@ -158,12 +156,8 @@ record Findings(Exercise exercise, TestProcess.Outcome outcome) {
     }
 
     private Optional<String> place(Result.Failure failure) {
-        Set<String> files =
-                exercise.files().stream()
-                        .map(file -> file.name().substring(file.name().lastIndexOf('/') + 1))
-                        .collect(Collectors.toSet());
         return failure.frames().stream()
-                .filter(frame -> files.contains(frame.file()))
+                .filter(assignment::isReaders)
                 .map(frame -> "%s:%s".formatted(frame.file(), frame.line()))
                 .findFirst();
     }

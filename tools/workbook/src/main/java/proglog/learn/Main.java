@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,24 +18,36 @@ public final class Main {
             The course: you write a commit log, first a list in memory, and in the end the Raft
             that keeps it on three machines. You need to know Java, and nothing of clusters.
 
-            Begin with ./learn doctor, and then read ch01-http-log/README.md. After chapter 1
+            Begin with ./learn new, and then read ch01-http-log/README.md. After chapter 1
             comes chapter 3: what the second would explain is a part of chapter 4.
 
             Usage: ./learn <command>
 
               (nothing)            where you are, and what is next
               doctor               what this machine lacks for the course; builds it, once
+              status               how far you are
+
+            Your own project, in stages called 3a, 3b, ...
+              new [folder]         make it, in my-proglog; in one that exists, add what is missing
+              check [3b]           the tests of your next stages; of one stage; with 3, of a chapter
+              check 3b --debug     the same, waiting for a debugger on port 5005 (PROGLOG_DEBUG_PORT)
+              run 3 [arguments]    run your code of chapter 3
+              hint 3b [n]          a hint; the next one each time, or the n-th
+              solution 3b          the model answer; --take puts it in your project
+              solution 3 --take    the same for a whole chapter, or with `all` for the course
+
+            More tasks, in the production code, called 3.1, 3.2, ... (each chapter's TASKS.md)
               start 3              write the starters of chapter 3 into ch03-storage/mine
               check 3.2            the tests of one task on your code; with 3, those of the chapter
-              hint 3.2 [n]         a hint; the next one each time, or the n-th
+              hint 3.2 [n]         a hint
               solution 3.2         the reference's method beside yours; --take puts it in your file
               reset 3.2            the starter of one task again; yours is kept
               update 3             your methods in the starters of today, when the course has changed
-              status               how far you are
               carry 8              chapter 8's tests on your chapters 1 to 8
               break 3              one method becomes wrong: find it; `break 3 over` ends that
               cluster [command]    the real cluster on your classes: up (default), status, kill 1, down, ...
-              prove [3]            for authors: red starters, green solutions, caught mutants, three hints
+
+              prove [3]            for authors: starters are red, answers green, mistakes are caught
 
             Nothing that you wrote is deleted: what is replaced is kept in .learn/backups.
             """;
@@ -78,20 +91,36 @@ public final class Main {
 
     private int run(List<String> args) {
         String command = args.isEmpty() ? "" : args.getFirst();
-        List<String> rest = args.subList(Math.min(1, args.size()), args.size());
+        List<String> rest = new ArrayList<>(args.subList(Math.min(1, args.size()), args.size()));
+        boolean isDebugged =
+                (command.equals("check") || command.equals("carry")) && rest.remove("--debug");
         requireNoMore(command, rest);
         return switch (command) {
-            case "" -> new ProgressCommand(workbook, out).next();
+            case "" ->
+                    isOnStages()
+                            ? new StageProgress(project(), out).next()
+                            : new ProgressCommand(workbook, out).next();
+            case "new" -> new NewCommand(workbook, out).run(rest.stream().findFirst());
+            case "run" ->
+                    new RunCommand(project().required(), out)
+                            .run(
+                                    chapter(
+                                            List.of(
+                                                    first(rest)
+                                                            .replaceFirst("(?<=\\d)[a-z]$", ""))),
+                                    rest.subList(1, rest.size()));
             case "help", "--help", "-h" -> usage();
             case "doctor" -> new DoctorCommand(course, out).run();
             case "start" -> new StartChapterCommand(workbook, out).run(chapter(rest));
-            case "check" -> check(rest);
-            case "carry" -> new CheckCommand(workbook, out).carry(chapter(rest));
-            case "hint" -> new HintCommand(workbook, out).run(exercise(rest), option(rest));
-            case "solution" -> new SolutionCommand(workbook, out).run(exercise(rest), option(rest));
+            case "check" -> check(rest, isDebugged);
+            case "carry" -> new CheckCommand(workbook, isDebugged, out).carry(chapter(rest));
+            case "hint" ->
+                    new HintCommand(workbook, out)
+                            .run(isStage(rest) ? stage(rest) : exercise(rest), option(rest));
+            case "solution" -> solution(rest);
             case "reset" -> new StartChapterCommand(workbook, out).reset(exercise(rest));
             case "update" -> new UpdateCommand(workbook, out).run(chapter(rest));
-            case "status" -> new ProgressCommand(workbook, out).run();
+            case "status" -> status();
             case "break" -> new BreakCommand(workbook, out).run(chapter(rest), option(rest));
             case "cluster" -> new ClusterCommand(workbook, out).run(rest);
             case "prove" -> new ProveCommand(course, out).run(rest);
@@ -106,7 +135,7 @@ public final class Main {
         int most =
                 switch (command) {
                     case "doctor", "status" -> 0;
-                    case "start", "check", "carry", "reset", "update" -> 1;
+                    case "new", "start", "check", "carry", "reset", "update" -> 1;
                     case "hint", "solution", "break" -> 2;
                     default -> rest.size();
                 };
@@ -122,10 +151,75 @@ public final class Main {
         return 0;
     }
 
-    private int check(List<String> rest) {
-        return first(rest).contains(".")
-                ? new CheckCommand(workbook, out).task(exercise(rest))
-                : new CheckCommand(workbook, out).chapter(chapter(rest));
+    private Project project() {
+        return Project.of(workbook);
+    }
+
+    // A reader who has begun with tasks and has no project goes on with tasks.
+    private boolean isOnStages() {
+        return !project().stages().isEmpty()
+                && (project().exists() || course.chapters().stream().noneMatch(this::hasTasks));
+    }
+
+    private boolean hasTasks(Chapter chapter) {
+        return !workbook.desk(chapter).files().isEmpty();
+    }
+
+    private int status() {
+        if (!isOnStages() || course.chapters().stream().anyMatch(this::hasTasks)) {
+            new ProgressCommand(workbook, out).run();
+        }
+        return isOnStages() ? new StageProgress(project(), out).status() : 0;
+    }
+
+    private int check(List<String> rest, boolean isDebugged) {
+        CheckCommand tasks = new CheckCommand(workbook, isDebugged, out);
+        if (rest.isEmpty() && isOnStages()) {
+            return stages(isDebugged).open();
+        }
+        if (isStage(rest)) {
+            return stages(isDebugged).run(List.of(stage(rest)));
+        }
+        if (first(rest).contains(".")) {
+            return tasks.task(exercise(rest));
+        }
+        Chapter chapter = chapter(rest);
+        if (!isOnStages() || Stage.of(chapter).isEmpty()) {
+            return tasks.chapter(chapter);
+        }
+        int ofStages = stages(isDebugged).run(Stage.of(chapter));
+        return hasTasks(chapter) ? Math.max(ofStages, tasks.chapter(chapter)) : ofStages;
+    }
+
+    private StageCheckCommand stages(boolean isDebugged) {
+        return new StageCheckCommand(project().required(), isDebugged, out);
+    }
+
+    private int solution(List<String> rest) {
+        if (first(rest).contains(".") || project().stages().isEmpty()) {
+            return new SolutionCommand(workbook, out).run(exercise(rest), option(rest));
+        }
+        option(rest)
+                .filter(word -> !word.equals("--take"))
+                .ifPresent(word -> {
+                    throw new StuckException("'%s' is not known here; --take is".formatted(word));
+                });
+        List<Stage> stages;
+        if (isStage(rest)) {
+            stages = List.of(stage(rest));
+        } else {
+            stages = first(rest).equals("all") ? project().stages() : Stage.of(chapter(rest));
+        }
+        AnswerCommand answers = new AnswerCommand(project(), out);
+        return option(rest).isPresent() ? answers.take(stages) : answers.show(stages);
+    }
+
+    private static boolean isStage(List<String> rest) {
+        return Stage.ID.matcher(first(rest)).matches();
+    }
+
+    private Stage stage(List<String> rest) {
+        return Stage.called(course, first(rest));
     }
 
     private Chapter chapter(List<String> rest) {

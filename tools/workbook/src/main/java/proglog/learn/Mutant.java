@@ -107,7 +107,7 @@ record Mutant(
                         .toList();
         return new Trial(
                 "mutant " + name,
-                Optional.empty(),
+                List.of(),
                 tests,
                 Optional.of(task.tag()),
                 Optional.of(testMethod),

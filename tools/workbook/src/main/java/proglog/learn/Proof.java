@@ -80,7 +80,7 @@ public final class Proof {
             problems.add("task %s has no test".formatted(exercise.task()));
         }
         if (exercise.section().title().isEmpty()) {
-            problems.add("the README says nothing about task " + exercise.task());
+            problems.add("no page has a heading for task " + exercise.task());
         }
         List<String> hints = Hints.of(exercise.hints()).hints();
         if (hints.size() != Hints.EACH || hints.stream().anyMatch(String::isBlank)) {

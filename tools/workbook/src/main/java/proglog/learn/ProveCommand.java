@@ -3,16 +3,22 @@ package proglog.learn;
 import java.io.PrintStream;
 import java.util.List;
 
-/// `./learn prove 3`: that a chapter's tasks can be trusted. For their authors.
+/// `./learn prove 3`: that a chapter's stages and tasks can be trusted. For their authors.
 record ProveCommand(Course course, PrintStream out) {
 
     int run(List<String> chapters) {
+        if (chapters.size() == 1 && Stage.ID.matcher(chapters.getFirst()).matches()) {
+            Stage stage = Stage.called(course, chapters.getFirst());
+            return stages(stage.chapter(), List.of(stage)) ? 0 : 1;
+        }
         List<Chapter> asked =
                 chapters.isEmpty()
                         ? course.chapters()
                         : chapters.stream().map(course::chapter).toList();
         boolean isProven = true;
         for (Chapter chapter : asked) {
+            List<Stage> stages = Stage.of(chapter);
+            isProven &= stages.isEmpty() || stages(chapter, stages);
             new Build(course.root(), out).ensure(chapter);
             List<String> problems = Proof.of(course.root(), chapter.number());
             problems.forEach(out::println);
@@ -25,5 +31,18 @@ record ProveCommand(Course course, PrintStream out) {
             isProven &= problems.isEmpty();
         }
         return isProven ? 0 : 1;
+    }
+
+    private boolean stages(Chapter chapter, List<Stage> stages) {
+        new Build(course.root(), out).ensure(CourseLibrary.MODULE);
+        List<String> problems = StageProof.of(course, chapter, stages);
+        problems.forEach(out::println);
+        out.printf(
+                "%s: %s stages, %s mistakes, %s%n",
+                chapter.name(),
+                stages.size(),
+                stages.stream().mapToInt(stage -> Mistake.of(course.root(), stage).size()).sum(),
+                problems.isEmpty() ? "proven" : problems.size() + " problems");
+        return problems.isEmpty();
     }
 }

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 record Result(
         String trial, String testClass, String test, String display, Optional<Failure> failure) {
 
+    private static final Pattern UNWRITTEN =
+            Pattern.compile("UnsupportedOperationException: stage \\d+[a-z]");
     private static final Pattern WORDS =
             Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
@@ -25,6 +27,11 @@ record Result(
 
         boolean isTimeout() {
             return type.endsWith(".TimeoutException");
+        }
+
+        /// Whether a method of the starter is as it was.
+        boolean isUnwritten() {
+            return message.contains(TaskId.TODO) || UNWRITTEN.matcher(type + ": " + message).find();
         }
 
         /// Whether the message is a text to be read as a whole.

@@ -79,7 +79,8 @@ record SolutionCommand(Workbook workbook, PrintStream out) {
         }
     }
 
-    private static Map<Method, String> solutions(Exercise exercise, Source reference, Source own) {
+    /// The bodies that solve `exercise` in one of its files.
+    static Map<Method, String> solutions(Exercise exercise, Source reference, Source own) {
         Map<Method, String> bodies = new HashMap<>();
         for (Part part : exercise.parts()) {
             if (part.file().name().equals(reference.name())) {

@@ -30,8 +30,11 @@ record StartChapterCommand(Workbook workbook, PrintStream out) {
             out.printf("  %-5s %s%n", exercise.task(), exercise.called());
         }
         out.printf(
-                "first: read %s/README.md, write %s, then ./learn check %s%n",
-                chapter.name(), exercises.getFirst().called(), exercises.getFirst().task());
+                "first: read %s/%s, write %s, then ./learn check %s%n",
+                chapter.name(),
+                exercises.getFirst().section().page(),
+                exercises.getFirst().called(),
+                exercises.getFirst().task());
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package proglog.learn;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,27 +12,82 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Runs trials in one JVM of their own, in the chapter's folder, as the build does. Immutable.
+/// Runs trials in one JVM of their own. Immutable.
 ///
+/// @param folder where it runs
+/// @param flags those of the JVM
 /// @param notes a folder for what is written on the way
 /// @param patience after which the JVM is ended, whatever it does
-record TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, Duration patience) {
+record TestProcess(
+        Path root,
+        Path folder,
+        List<String> flags,
+        ClassPath classPath,
+        Path notes,
+        Duration patience) {
 
     private static final String RUNNER = "proglog.learn.runner.TestRunner";
+
+    private static final String TIMEOUT = "-Djunit.jupiter.execution.timeout.";
+
+    /// For the tests of a chapter: in its folder and with its flags, as the build runs them.
+    TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, Duration patience) {
+        this(
+                root,
+                chapter.folder(),
+                new TestSettings(root, chapter.folder()).flags(),
+                classPath,
+                notes,
+                patience);
+    }
+
+    /// For the tests of stages, each of which may take two minutes, as with Maven.
+    static TestProcess ofStages(
+            Path root, Path folder, ClassPath classPath, Path notes, Duration patience) {
+        List<String> flags = new ArrayList<>(new TestSettings(root, root).flags());
+        flags.add("-Dproglog.learn.timeout=120 s");
+        return new TestProcess(root, folder, flags, classPath, notes, patience);
+    }
+
+    /// The same, but it waits for a debugger, and no test runs out of time. Says how to attach one.
+    TestProcess debugged(PrintStream out) {
+        String address = "127.0.0.1:" + System.getenv().getOrDefault("PROGLOG_DEBUG_PORT", "5005");
+        out.printf("the tests wait for your debugger: attach it to %s%n", address);
+        out.flush();
+        List<String> more = new ArrayList<>(flags);
+        more.add(
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=" + address);
+        more.add(TIMEOUT + "mode=disabled");
+        return new TestProcess(root, folder, more, classPath, notes, Duration.ofDays(1));
+    }
 
     /// What came of the trials.
     ///
     /// @param hung the test that had begun when patience was at an end
     /// @param printed a file with what the tests printed
-    record Outcome(List<Result> results, Optional<String> hung, Path printed) {}
+    record Outcome(List<Result> results, Optional<String> hung, Path printed) {
+
+        /// What came of one trial.
+        Outcome of(Trial trial) {
+            return new Outcome(
+                    results.stream().filter(one -> one.trial().equals(trial.name())).toList(),
+                    Optional.empty(),
+                    printed);
+        }
+
+        /// That file, if the tests have printed anything.
+        Optional<Path> printedIn() {
+            return Optional.of(printed).filter(file -> file.toFile().length() > 0);
+        }
+    }
 
     Outcome run(List<Trial> trials) {
         try {
-            Path folder = Folders.emptied(notes);
-            Path jobs = folder.resolve("trials");
+            Folders.emptied(notes);
+            Path jobs = notes.resolve("trials");
             Files.write(jobs, trials.stream().map(Trial::line).toList());
-            Path results = folder.resolve("results");
-            Path printed = folder.resolve("printed.txt");
+            Path results = notes.resolve("results");
+            Path printed = notes.resolve("printed.txt");
             boolean isDone = run(jobs, results, printed);
             List<String> lines = Files.exists(results) ? Files.readAllLines(results) : List.of();
             if (isDone && !lines.contains("end")) {
@@ -50,7 +106,7 @@ record TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, 
     private boolean run(Path jobs, Path results, Path printed) throws IOException {
         Process process =
                 new ProcessBuilder(command(jobs, results))
-                        .directory(chapter.folder().toFile())
+                        .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(printed.toFile())
                         .start();
@@ -71,11 +127,11 @@ record TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, 
         Path tools = root.resolve("tools/workbook");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(new TestSettings(root, chapter.folder()).flags());
+        command.addAll(flags);
         command.addAll(
                 List.of(
-                        "-Djunit.jupiter.execution.timeout.testable.method.default=30 s",
-                        "-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD",
+                        TIMEOUT + "testable.method.default=30 s",
+                        TIMEOUT + "thread.mode.default=SEPARATE_THREAD",
                         "-cp",
                         classPath.and(ClassPath.of(tools)).toString(),
                         RUNNER,

@@ -26,8 +26,8 @@ public record TestSettings(Path root, Path module) {
                 .toList();
     }
 
-    // From the module's pom.xml, or else from the root's.
-    private Optional<String> property(String name) {
+    /// From the module's pom.xml, or else from the root's.
+    Optional<String> property(String name) {
         Pattern element = Pattern.compile(Pattern.quote("<" + name + ">") + "([^<]+)<");
         return Stream.of(module, root)
                 .map(folder -> element.matcher(Chapter.read(folder.resolve("pom.xml"))))

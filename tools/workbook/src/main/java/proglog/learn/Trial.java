@@ -15,17 +15,27 @@ import java.util.Optional;
 ///   for long has failed
 record Trial(
         String name,
-        Optional<Path> variant,
+        List<Path> variant,
         List<String> tests,
         Optional<String> tag,
         Optional<String> method,
         boolean isToFail) {
 
+    /// The test classes of stages, in order and up to the first failure.
+    static Trial ofStages(List<String> tests) {
+        return new Trial("stages", List.of(), tests, Optional.empty(), Optional.empty(), true);
+    }
+
+    /// The same on other classes.
+    Trial on(List<Path> classes) {
+        return new Trial(name, classes, tests, tag, method, isToFail);
+    }
+
     /// All tests of a task.
     static Trial of(Exercise exercise) {
         return new Trial(
                 exercise.task().toString(),
-                Optional.empty(),
+                List.of(),
                 exercise.tests(),
                 Optional.of(exercise.task().tag()),
                 Optional.empty(),
@@ -36,7 +46,7 @@ record Trial(
     static Trial ofContracts(Chapter chapter) {
         return new Trial(
                 "contract",
-                Optional.empty(),
+                List.of(),
                 chapter.testsTagged("contract"),
                 Optional.empty(),
                 Optional.empty(),
@@ -45,7 +55,7 @@ record Trial(
 
     /// The same on other classes, on which something must fail.
     Trial failingOn(Path classes) {
-        return new Trial(name, Optional.of(classes), tests, tag, method, true);
+        return new Trial(name, List.of(classes), tests, tag, method, true);
     }
 
     /// The same under another name.
@@ -58,7 +68,7 @@ record Trial(
         return String.join(
                 "\t",
                 name,
-                variant.map(Path::toString).orElse("-"),
+                variant.isEmpty() ? "-" : new ClassPath(variant).toString(),
                 String.join(",", tests),
                 tag.orElse("-"),
                 method.orElse("-"),

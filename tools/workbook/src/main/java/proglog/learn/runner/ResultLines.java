@@ -2,10 +2,12 @@ package proglog.learn.runner;
 
 import java.io.PrintWriter;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -16,7 +18,8 @@ import org.junit.platform.launcher.TestIdentifier;
 /// Writes a line when a test begins, and another about what came of it. For many threads.
 final class ResultLines implements TestExecutionListener {
 
-    private static final int MOST_FRAMES = 30;
+    private static final int MOST_FRAMES = 60;
+    private static final int MOST_CAUSES = 10;
 
     private final String trial;
     private final PrintWriter results;
@@ -70,14 +73,17 @@ final class ResultLines implements TestExecutionListener {
     }
 
     private static String describe(Throwable failure) {
-        // The cause of a time-out says where the test was.
-        Throwable place =
-                failure instanceof TimeoutException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        List<Throwable> chain =
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .limit(MOST_CAUSES)
+                        .toList();
+        // Causes first: that of a time-out says where the test was, that of a story what the
+        // reader's
+        // code threw.
         String frames =
-                Arrays.stream(place.getStackTrace())
-                        .filter(frame -> frame.getClassName().startsWith("proglog."))
+                chain.reversed().stream()
+                        .flatMap(cause -> Arrays.stream(cause.getStackTrace()))
+                        .filter(frame -> frame.getClassName().matches("(proglog|mylog)\\..*"))
                         .filter(frame -> frame.getLineNumber() > 0)
                         .limit(MOST_FRAMES)
                         .map(frame ->
@@ -90,8 +96,17 @@ final class ResultLines implements TestExecutionListener {
         return "%s\t%s\t%s"
                 .formatted(
                         failure.getClass().getName(),
-                        flat(Objects.requireNonNullElse(failure.getMessage(), "")),
+                        flat(message(failure, chain.getLast())),
                         frames);
+    }
+
+    private static String message(Throwable failure, Throwable cause) {
+        String message = Objects.requireNonNullElse(failure.getMessage(), "");
+        boolean isTold =
+                cause.equals(failure)
+                        || failure instanceof TimeoutException
+                        || message.contains(cause.toString());
+        return isTold ? message : message + "\ncaused by " + cause;
     }
 
     private static String flat(String text) {

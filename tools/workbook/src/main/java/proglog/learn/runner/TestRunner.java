@@ -94,7 +94,9 @@ public final class TestRunner {
             request.filters(named(trial.get(4)));
         }
         if (isToFail(trial)) { // whatever it waits for will not come; its thread is left behind
-            request.configurationParameter(TIMEOUT + "testable.method.default", "5 s")
+            request.configurationParameter(
+                            TIMEOUT + "testable.method.default",
+                            System.getProperty("proglog.learn.timeout", "5 s"))
                     .configurationParameter(TIMEOUT + "thread.mode.default", "SEPARATE_THREAD");
         }
         return request.build();

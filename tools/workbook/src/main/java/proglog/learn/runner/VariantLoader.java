@@ -25,16 +25,18 @@ final class VariantLoader extends URLClassLoader {
         super(folders, parent);
     }
 
-    /// @param variant a folder of classes, or `-` for the class path as it is
+    /// @param variant folders of classes, or `-` for the class path as it is
     static VariantLoader of(String variant, ClassLoader parent) throws IOException {
         List<URL> folders = new ArrayList<>();
         if (!variant.equals("-")) {
-            folders.add(Path.of(variant).toUri().toURL());
-            Path chapter = Path.of("").toRealPath();
+            for (String folder : variant.split(File.pathSeparator, -1)) {
+                folders.add(Path.of(folder).toUri().toURL());
+            }
+            Path chapter = Path.of("").toRealPath().resolve("target");
             for (String entry :
                     System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
                 Path place = Path.of(entry);
-                if (Files.isDirectory(place) && place.toRealPath().startsWith(chapter)) {
+                if (Files.isDirectory(place) && chapter.equals(place.toRealPath().getParent())) {
                     folders.add(place.toUri().toURL());
                 }
             }

@@ -1,0 +1,73 @@
+package proglog.learn;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A classic mistake in a stage's answer: a file in `tools/course/mistakes`, whose form the
+/// workbook's README has. Immutable.
+///
+/// @param name `3b-forgets-the-sync`
+record Mistake(String name, String text) {
+
+    private static final Pattern SAYS = Pattern.compile("(?m)^says: (.+)$");
+    private static final Pattern CHANGE =
+            Pattern.compile("(?ms)^in: (\\S+)$|^<<<<\n(.*?)\n?^====\n(.*?)\n?^>>>>$");
+
+    static List<Mistake> of(Path root, Stage stage) {
+        Path folder = root.resolve("tools/course/mistakes");
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> Chapter.name(folder, file).startsWith(stage.id() + "-"))
+                    .sorted()
+                    .map(file ->
+                            new Mistake(
+                                    Chapter.name(folder, file).replace(".txt", ""),
+                                    Chapter.read(file)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The words that the stage's failure must have.
+    String words() {
+        Matcher says = SAYS.matcher(text);
+        if (!says.find()) {
+            throw new StuckException("the mistake %s has no line 'says: '".formatted(name));
+        }
+        return says.group(1).strip();
+    }
+
+    /// `answer` with this mistake in it.
+    ProjectFiles in(ProjectFiles answer) {
+        ProjectFiles changed = answer;
+        String file = "";
+        for (Matcher change = CHANGE.matcher(text); change.find(); ) {
+            if (change.group(1) != null) {
+                file = "/" + change.group(1);
+            } else {
+                changed = replace(changed, file, change.group(2), change.group(3));
+            }
+        }
+        return changed;
+    }
+
+    private ProjectFiles replace(ProjectFiles files, String file, String right, String wrong) {
+        for (var source : files.named(path -> path.endsWith(file)).texts().entrySet()) {
+            int at = source.getValue().indexOf(right);
+            if (at >= 0 && at == source.getValue().lastIndexOf(right)) {
+                return files.with(source.getKey(), source.getValue().replace(right, wrong));
+            }
+        }
+        throw new StuckException(
+                "the mistake %s: this is not exactly once in %s:\n%s".formatted(name, file, right));
+    }
+}

@@ -1,0 +1,81 @@
+package proglog.learn;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Compiles a reader's project without Maven, so that a check answers in seconds. Immutable.
+///
+/// Classes go into a folder that is named after their sources. So what has not changed is not
+/// compiled again, and a program that still runs keeps its classes.
+///
+/// @param target the folder of those folders
+record ProjectCompiler(CourseLibrary library, Path target) {
+
+    private static final String DONE = "compiled";
+    private static final Duration KEPT = Duration.ofHours(12);
+
+    /// Compiles `files` on `below`, and returns the folders of their classes.
+    List<Path> compile(ProjectFiles files, ClassPath below) {
+        ProjectFiles protos = files.below(ProjectFiles.PROTO);
+        Path generated =
+                compiled(
+                        "proto-" + protos.fingerprint(),
+                        () -> new Protoc(library).generate(protos, target.resolve("protoc")),
+                        below);
+        ProjectFiles java = files.named(name -> name.endsWith(".java"));
+        Path classes =
+                compiled(
+                        "classes-" + files.fingerprint(),
+                        () -> java,
+                        below.behind(List.of(generated)));
+        return List.of(classes, generated);
+    }
+
+    private Path compiled(String name, Supplier<ProjectFiles> sources, ClassPath classPath) {
+        Path folder = target.resolve(name);
+        Path done = folder.resolve(DONE);
+        try {
+            String built =
+                    Files.getLastModifiedTime(library.folder().resolve("target/built")).toString();
+            if (Files.exists(done) && Files.readString(done).equals(built)) {
+                return folder;
+            }
+            deleteOldClasses();
+            ProjectFiles files = sources.get();
+            Folders.emptied(folder);
+            if (!files.texts().isEmpty()) {
+                try (Compilation compilation = Compilation.on(classPath)) {
+                    compilation
+                            .compile(files.texts(), folder)
+                            .ifPresent(error -> {
+                                throw new StuckException(
+                                        "it does not compile: " + error.inOneLine());
+                            });
+                }
+            }
+            Files.writeString(done, built);
+            return folder;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void deleteOldClasses() throws IOException {
+        Instant limit = Instant.now().minus(KEPT);
+        try (Stream<Path> folders = Files.list(Files.createDirectories(target))) {
+            for (Path folder : folders.toList()) {
+                if (String.valueOf(folder.getFileName()).startsWith("classes-")
+                        && Files.getLastModifiedTime(folder).toInstant().isBefore(limit)) {
+                    Files.delete(Folders.emptied(folder));
+                }
+            }
+        }
+    }
+}

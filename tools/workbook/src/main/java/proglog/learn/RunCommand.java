@@ -1,0 +1,67 @@
+package proglog.learn;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// `./learn run 3`: the `Main` of a chapter's package, in the project's folder.
+///
+/// The shell script runs the program in its own place, so that `kill -9` reaches the program. For
+/// that it names a file in `PROGLOG_RUN`, and gets the folder and Java's arguments there.
+record RunCommand(Project project, PrintStream out) {
+
+    int run(Chapter chapter, List<String> arguments) {
+        String main =
+                project.answers()
+                                .packageFolder(chapter)
+                                .substring(ProjectFiles.JAVA.length())
+                                .replace('/', '.')
+                        + "Main";
+        List<String> java = new ArrayList<>();
+        java.addAll(List.of("-cp", project.compiled(out).toString(), main));
+        java.addAll(arguments);
+        out.flush();
+        try {
+            String handedOver = System.getenv("PROGLOG_RUN");
+            if (handedOver == null) {
+                return start(java);
+            }
+            Files.writeString(Path.of(handedOver), "# " + project.folder() + "\n" + quoted(java));
+            return 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    // As in an argument file of `java`.
+    private static String quoted(List<String> words) {
+        return words.stream()
+                .map(word -> word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"))
+                .map(word -> "\"" + word + "\"\n")
+                .collect(Collectors.joining());
+    }
+
+    private int start(List<String> java) throws IOException {
+        Path words = Files.writeString(project.scratch().resolve("run.arguments"), quoted(java));
+        Process program =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "@" + project.library().root().resolve("tools/launcher/jvm.flags"),
+                                "@" + words)
+                        .directory(project.folder().toFile())
+                        .inheritIO()
+                        .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(program::destroy));
+        try {
+            return program.waitFor();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StuckException("interrupted", e);
+        }
+    }
+}
