@@ -16,7 +16,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
             Usage: ./proglog test [options] [chapter or test class ...]
 
               ./proglog test             every chapter and example; needs a JDK and nothing else
-              ./proglog test ch03        one chapter (an example: kv)
+              ./proglog test ch03        one chapter, with the model answers of its stages (an example: kv)
               ./proglog test FrameTest   one class
 
               --all       everything: what needs Docker, a browser, Node or root, and the project's own tools, too
@@ -96,8 +96,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
                         .filter(name ->
                                 ran.stream()
                                         .noneMatch(test ->
-                                                test.isCalled(name)
-                                                        || test.module().isCalled(name)))
+                                                test.isCalled(name) || test.belongsTo(name)))
                         .toList();
         if (!ran.isEmpty() && idle.isEmpty()) {
             return Optional.empty();
@@ -128,7 +127,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
                             .flatMap(module ->
                                     TestClass.of(module).stream()
                                             .filter(test ->
-                                                    module.isCalled(name) || test.isCalled(name)))
+                                                    test.belongsTo(name) || test.isCalled(name)))
                             .toList();
             if (called.isEmpty()) {
                 throw new IllegalArgumentException(

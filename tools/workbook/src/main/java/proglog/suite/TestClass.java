@@ -17,6 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A class of tests, as it was compiled. Immutable.
@@ -28,6 +30,7 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
     /// The tag of tests that need more than a JDK: Docker, a browser, Node, root.
     static final String EXTERNAL = "external";
 
+    private static final Pattern STAGE = Pattern.compile("Stage(\\d+)[a-z]Test");
     private static final ClassDesc TAG = ClassDesc.of("org.junit.jupiter.api.Tag");
     private static final ClassDesc TAGS = ClassDesc.of("org.junit.jupiter.api.Tags");
 
@@ -105,6 +108,13 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
     /// `FrameTest` and `proglog.storage.FrameTest`.
     boolean isCalled(String word) {
         return word.equals(name) || word.equals(simpleName());
+    }
+
+    /// Whether `word` names its module, or the chapter whose stage it tests.
+    boolean belongsTo(String word) {
+        Matcher stage = STAGE.matcher(simpleName());
+        return module.isCalled(word)
+                || (stage.matches() && word.matches("ch0?" + stage.group(1) + "(-[^/]*)?"));
     }
 
     String simpleName() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,16 @@ final class OptionsTest {
         assertThat(chosen("OptionsTest")).containsExactly("OptionsTest");
         assertThat(chosen("proglog.suite.OptionsTest")).containsExactly("OptionsTest");
         assertThat(chosen("workbook")).contains("OptionsTest", "WorkerProcessTest");
+    }
+
+    @Test
+    void aStageIsTestedWithItsChapter() {
+        Module answers = new Module(Path.of("root"), "tools/course/answers");
+        TestClass stage = new TestClass(answers, "mylog.http.Stage1aTest", Set.of(), false);
+
+        assertThat(answers.isCourse()).isTrue();
+        assertThat(List.of("ch01", "ch01-http-log", "answers")).allMatch(stage::belongsTo);
+        assertThat(List.of("ch10", "ch03", "ch10-deploy")).noneMatch(stage::belongsTo);
     }
 
     @Test
