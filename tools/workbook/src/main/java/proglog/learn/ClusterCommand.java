@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// `./learn cluster`: the local cluster of `./proglog up`, on the reader's classes.
+/// `./learn cluster`: the local cluster of `./proglog up`, on the reader's tasks, and on the Raft
+/// of the reader's project.
 record ClusterCommand(Workbook workbook, PrintStream out) {
 
     private static final String ENGINE = "PROGLOG_ENGINE";
@@ -31,14 +32,22 @@ record ClusterCommand(Workbook workbook, PrintStream out) {
                 out.printf("%s: %s%n", chapter.name(), overlay.shares());
             }
         }
+        Project project = Project.of(workbook);
+        boolean hasRaft = project.hasRaft();
+        if (hasRaft) {
+            own.addFirst(project.compiled(out).entries().getFirst());
+        }
         if (own.isEmpty()) {
-            throw new StuckException("no chapter of yours yet; ./learn start 1 begins");
+            throw new StuckException(
+                    project.exists()
+                            ? "this cluster needs your Raft: ./learn check 8 says what is missing"
+                            : "no chapter of yours yet; ./learn start 1 begins");
         }
         List<String> words = arguments.isEmpty() ? List.of("up") : arguments;
         boolean isOnOwnRaft =
                 words.getFirst().equals("up")
                         && System.getenv(ENGINE) == null
-                        && course.chapters().stream().anyMatch(this::hasWrittenRaft);
+                        && (hasRaft || course.chapters().stream().anyMatch(this::hasWrittenRaft));
         if (isOnOwnRaft) {
             out.println("engine course: your Raft elects the leader");
         }

@@ -125,6 +125,15 @@ record Project(Workbook workbook, Path folder) {
                 : answers().partOf(stage.chapter(), files).fingerprint();
     }
 
+    /// Whether each stage of Raft has been green.
+    boolean hasRaft() {
+        List<Stage> raft = stages().stream().filter(stage -> stage.task().isPresent()).toList();
+        ProjectFiles files = files();
+        return exists()
+                && !raft.isEmpty()
+                && raft.stream().allMatch(stage -> state(stage, files) != Workbook.State.BLANK);
+    }
+
     /// Notes the chapter that the reader works on.
     void goTo(Chapter chapter) {
         workbook.progress().put(AT, String.valueOf(chapter.number()));

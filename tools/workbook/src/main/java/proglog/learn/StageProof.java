@@ -50,14 +50,14 @@ public final class StageProof {
     public static List<String> of(Path root, int number) {
         Course course = new Course(root, root);
         Chapter chapter = course.chapter(String.valueOf(number));
-        return of(course, chapter, Stage.of(chapter));
+        List<Stage> stages = Stage.of(chapter);
+        return stages.isEmpty()
+                ? List.of(chapter.name() + " has no stages")
+                : of(course, chapter, stages);
     }
 
     /// The same for some of its stages.
     static List<String> of(Course course, Chapter chapter, List<Stage> some) {
-        if (some.isEmpty()) {
-            return List.of();
-        }
         StageProof proof = new StageProof(course, chapter);
         some.forEach(proof::plan);
         proof.judge(false);

@@ -32,7 +32,7 @@ final class DoctorCommandTest {
         assertThat(toy.learn("doctor"))
                 .contains(
                         "  1 of 2: Proglog 3: a toy\n",
-                        "Maven has built the course here\nready: ./learn start 1\n");
+                        "Maven has built the course here\nready: ./learn new\n");
         assertThat(toy.read("target/learn-build.log")).startsWith("[INFO] Building");
     }
 
@@ -41,6 +41,6 @@ final class DoctorCommandTest {
         assertThat(ToyCourse.in(root).learn("doctor"))
                 .startsWith("0\n")
                 .doesNotContain("building")
-                .contains("ready: ./learn start 1\n");
+                .contains("ready: ./learn new\n");
     }
 }
