@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A folder in which the commands of one page run, beside those of other pages.
 final class PageFolder {
@@ -17,7 +18,7 @@ final class PageFolder {
     private static final String FLAGS = "tools/launcher/jvm.flags";
     // A launcher works in its own folder, and compares the ages of files there.
     private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml", "jvm.flags");
-    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "target");
+    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "my-proglog", "target");
 
     private PageFolder() {}
 
@@ -45,6 +46,17 @@ final class PageFolder {
                 } else if (!LEFT_OUT.contains(name)) {
                     Files.createSymbolicLink(folder.resolve(name), entry);
                 }
+            }
+        }
+    }
+
+    /// Copies the files below `source` over those below `target`.
+    static void copy(Path source, Path target) throws IOException {
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = target.resolve(source.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

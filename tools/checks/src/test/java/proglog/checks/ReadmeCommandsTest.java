@@ -33,21 +33,23 @@ final class ReadmeCommandsTest {
     // Made once, for all pages: the compiled workbook, and the ahead-of-time cache.
     private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
 
+    private static final String PROJECT = "learner/my-proglog";
+
     @TempDir private static Path shared;
 
-    // The first `./learn` makes the one, the first `./proglog up` the other.
+    // The first `./learn` makes the one, the first `./proglog up` the other. The project has all
+    // model answers, and its first check compiles them.
     @BeforeAll
     static void makeWhatThePagesShare() throws IOException, InterruptedException {
         PageFolder.mirror(Repository.enclosing().root(), shared);
         Map<String, String> environment =
                 new HashMap<>(PageFolder.environment(shared, FreePorts.firstOfARow()));
         environment.put("CI", "");
+        String commands =
+                "(./learn new && ./learn solution all --take && ./learn check 1a) &"
+                        + " ./proglog up 1 && wait $!";
         try {
-            Outcome outcome =
-                    Outcome.of(
-                            shared,
-                            environment,
-                            List.of("sh", "-c", "./learn help & ./proglog up 1 && wait $!"));
+            Outcome outcome = Outcome.of(shared, environment, List.of("sh", "-c", commands));
             assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
         } finally {
             PageFolder.endCluster(shared);
@@ -136,7 +138,12 @@ final class ReadmeCommandsTest {
         Map<String, Integer> ports = PageFolder.ports(firstPort);
         try (BashSession bash =
                 BashSession.start(folder, PageFolder.environment(folder, firstPort))) {
+            boolean isSolved = false;
             for (Step said : Step.of(page)) {
+                if (!isSolved && said.command().contains("./learn run ")) {
+                    PageFolder.copy(shared.resolve(PROJECT), folder.resolve(PROJECT));
+                    isSolved = true;
+                }
                 Step step = said.onPorts(ports);
                 long begin = System.nanoTime();
                 String difference = step.difference(page, bash.run(step));

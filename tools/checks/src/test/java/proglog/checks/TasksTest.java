@@ -12,9 +12,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.learn.Proof;
+import proglog.learn.StageProof;
 
 /// A reader's tasks can be trusted: blank they are red, solved they are the reference, each mutant
-/// is caught by the test it names, and there are three hints.
+/// is caught by the test it names, and there are three hints. [StageProof] says what is asked of
+/// stages.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("cluster")
 @Tag("minutes")
@@ -33,6 +35,12 @@ final class TasksTest {
     @MethodSource("chapters")
     void canBeTrusted(int chapter) {
         assertThat(Proof.of(ROOT, chapter)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "chapter {0}")
+    @MethodSource("chapters")
+    void soCanTheStages(int chapter) {
+        assertThat(StageProof.of(ROOT, chapter)).isEmpty();
     }
 
     @Test

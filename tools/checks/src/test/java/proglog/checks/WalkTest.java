@@ -27,14 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.learn.Proof;
 
 /// Through the whole course as a reader goes: each next step is the command that the last one
-/// named, from the doctor to a cluster on the reader's classes. Instead of thinking, this reader
-/// takes the solutions.
+/// named, up to a cluster on the reader's classes. Instead of thinking, this reader takes the
+/// solutions.
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launchers are called as shell scripts")
 final class WalkTest {
 
     private static final Pattern STEP =
             Pattern.compile("\\./learn (?:(start) (\\d+)|(check) (\\d+\\.\\d+)|cluster)");
+    private static final Pattern STAGE = Pattern.compile("next: stage (\\w+),");
     private static final Pattern ALL_GREEN = Pattern.compile("(\\d+) of \\1 tasks are green");
     private static final Path GATE = Path.of("ch10-deploy/mine/proglog/agent/AdminGate.java");
     private static final String WORDS = "another page may not do this";
@@ -65,7 +66,29 @@ final class WalkTest {
 
     @Test
     @Timeout(1800)
-    void goesFromTheDoctorToTheCluster() throws IOException, InterruptedException {
+    void goesThroughTheStagesToTheCluster() throws IOException, InterruptedException {
+        assertThat(learn("doctor")).contains("./learn new");
+        String said = learn("new");
+        int stages = 0;
+        for (Matcher next = STAGE.matcher(said); next.find(); next = STAGE.matcher(said)) {
+            String stage = next.group(1);
+            learn("solution", stage, "--take");
+            said = learn("check", stage);
+            assertThat(said).contains("green: stage " + stage);
+            stages++;
+        }
+
+        assertThat(stages).isGreaterThan(30);
+        assertThat(learn("status")).doesNotContainPattern("\\[#*\\.");
+        assertThat(learn("cluster")).contains("your Raft elects the leader");
+        Path words = Files.writeString(folder.resolve("words"), "what I wrote\n");
+        say("proglog", "produce", words.toString());
+        assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n");
+    }
+
+    @Test
+    @Timeout(1800)
+    void goesThroughTheTasksToTheCluster() throws IOException, InterruptedException {
         List<Integer> chapters = walk();
 
         assertThat(chapters).isEqualTo(Proof.chapters(root));
@@ -90,7 +113,8 @@ final class WalkTest {
     // The chapters in the order in which they came.
     private List<Integer> walk() throws IOException, InterruptedException {
         List<Integer> chapters = new ArrayList<>();
-        String said = learn("doctor");
+        String said = learn("start", "1");
+        chapters.add(1);
         while (true) {
             Matcher step = STEP.matcher(said);
             assertThat(step.find()).as(said).isTrue();
