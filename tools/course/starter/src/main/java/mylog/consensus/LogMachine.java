@@ -24,7 +24,7 @@ public final class LogMachine implements StateMachine<Long> {
     /// Appends the values of `command` to the log, and returns the offset of the first. If the log
     /// fails, throw an unchecked exception: it stops the node.
     ///
-    /// Stage 8i: after a restart, Raft applies commands again whose values the log has already.
+    /// After a restart, Raft applies commands again whose values the log has already.
     @Override
     public Long apply(long index, Bytes command) {
         throw new UnsupportedOperationException("stage 8h");
@@ -33,12 +33,12 @@ public final class LogMachine implements StateMachine<Long> {
     /// Writes the records of the commands that were applied so far.
     @Override
     public void snapshot(OutputStream target) throws IOException {
-        throw new UnsupportedOperationException("stage 8i");
+        throw new UnsupportedOperationException("stage 8h");
     }
 
     /// Continues from a snapshot of any node. The log may have fewer records than it, or more.
     @Override
     public void restore(InputStream source) throws IOException {
-        throw new UnsupportedOperationException("stage 8i");
+        throw new UnsupportedOperationException("stage 8h");
     }
 }

@@ -1,0 +1,159 @@
+package proglog.course.consensus;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import proglog.Bytes;
+import proglog.consensus.Consensus;
+import proglog.consensus.EngineKind;
+import proglog.consensus.StateMachine;
+import proglog.course.Log;
+import proglog.raft.Scenes;
+
+/// `./learn run 8`: a scene for each stage, played by the reader's classes.
+///
+/// @param storage opens the local log of a node
+/// @param machine makes the state machine of a local log
+/// @param command makes the command that appends some values
+/// @param replicated puts a replicated log on Raft and a local log
+public record Demo(
+        Storage storage,
+        Function<Log, StateMachine<Long>> machine,
+        Function<List<byte[]>, Bytes> command,
+        BiFunction<Consensus<Long>, Log, Log> replicated) {
+
+    private static final List<String> STAGES =
+            List.of("8a", "8b", "8c", "8d", "8e", "8f", "8g", "8h", "8i");
+    private static final String USAGE =
+            """
+            usage: ./learn run 8                    the scene of the last stage that is written
+                   ./learn run 8 8c                 the scene of a stage, 8a to 8i
+                   ./learn run 8 jraft              three nodes on SOFAJRaft; course: on your Raft
+                   ./learn run 8 simulate [SEEDS]   your Raft in the simulator: 7, or 0..9999\
+            """;
+
+    /// Opens a log in a folder, which exists.
+    public interface Storage {
+
+        /// The log, with the records that it had when it was closed.
+        Log open(Path folder) throws IOException;
+    }
+
+    /// Shows what the arguments of `./learn run 8` ask for. Exits if they are not understood.
+    public void run(String... arguments) throws IOException {
+        List<String> words = List.of(arguments);
+        if (!words.isEmpty() && words.getFirst().equals("simulate")) {
+            proglog.raft.sim.Main.main(words.stream().skip(1).toArray(String[]::new));
+            return;
+        }
+        switch (String.join(" ", words)) {
+            case "" -> showTheLast();
+            case "jraft", "8i jraft" -> cluster(EngineKind.JRAFT);
+            case "course", "8i course", "8i" -> cluster(EngineKind.COURSE);
+            case String stage when STAGES.contains(stage) -> scene(stage).forEach(IO::println);
+            case "help" -> IO.println(USAGE);
+            default -> {
+                System.err.println(USAGE);
+                System.exit(2);
+            }
+        }
+    }
+
+    private void showTheLast() throws IOException {
+        for (String stage : STAGES.reversed()) {
+            Optional<List<String>> scene = ifWritten(stage);
+            if (scene.isPresent() && stage.equals("8i")) {
+                cluster(ifWritten("8g").isPresent() ? EngineKind.COURSE : EngineKind.JRAFT);
+                return;
+            } else if (scene.isPresent()) {
+                IO.println("stage " + stage);
+                scene.get().forEach(IO::println);
+                return;
+            }
+        }
+        IO.println("there is nothing to show before stage 8a is written\n" + USAGE);
+    }
+
+    private Optional<List<String>> ifWritten(String stage) throws IOException {
+        try {
+            return Optional.of(scene(stage));
+        } catch (UnsupportedOperationException _) {
+            return Optional.empty();
+        }
+    }
+
+    private List<String> scene(String stage) throws IOException {
+        return switch (stage) {
+            case "8h" -> restart();
+            case "8i" -> { // the cluster prints as it goes; this only finds out whether it can
+                var raft = new ScriptedRaft(_ -> CompletableFuture.completedFuture(0L));
+                replicated.apply(raft, new ListLog()).append(Values.of("red"));
+                yield List.of();
+            }
+            default -> Scenes.of(stage);
+        };
+    }
+
+    private List<String> restart() throws IOException {
+        List<String> lines = new ArrayList<>();
+        List<List<String>> batches =
+                List.of(List.of("red"), List.of("green", "blue"), List.of("white"));
+        Log log = new ListLog();
+        apply(machine.apply(log), batches.subList(0, 2), log, lines);
+
+        lines.add("a starts again, and Raft applies all commands from the beginning.");
+        StateMachine<Long> restarted = machine.apply(log);
+        apply(restarted, batches, log, lines);
+
+        var snapshot = new ByteArrayOutputStream();
+        restarted.snapshot(snapshot);
+        Log other = new ListLog();
+        machine.apply(other).restore(new ByteArrayInputStream(snapshot.toByteArray()));
+        lines.add(
+                "b restores a's snapshot of %s bytes. Its log: %s"
+                        .formatted(snapshot.size(), Values.in(other)));
+        return lines;
+    }
+
+    private void apply(
+            StateMachine<Long> target, List<List<String>> batches, Log log, List<String> lines)
+            throws IOException {
+        long index = 1;
+        for (List<String> batch : batches) {
+            Bytes bytes = command.apply(Values.of(batch.toArray(String[]::new)));
+            long first = target.apply(index++, bytes);
+            lines.add(
+                    "a applies %s: offset %s. Its log: %s".formatted(batch, first, Values.in(log)));
+        }
+    }
+
+    private void cluster(EngineKind engine) throws IOException {
+        Path folder = Files.createTempDirectory("mylog");
+        Storage inFolder = home -> storage.open(Files.createDirectories(home));
+        var design = new LocalCluster.Design(engine, inFolder, machine, replicated);
+        try (var cluster = new LocalCluster(design, folder, IO::println)) {
+            cluster.startAll();
+            String leader = cluster.awaitLeader();
+            cluster.awaitSameRecords(cluster.append("red", "green") + 2);
+            cluster.stop(leader);
+            cluster.awaitLeader();
+            long last = cluster.append("blue");
+            cluster.restart(leader);
+            cluster.awaitSameRecords(last + 1);
+        } finally {
+            try (Stream<Path> files = Files.walk(folder)) {
+                files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package proglog.course.consensus;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import proglog.course.Log;
+import proglog.course.Story;
+
+/// A node's local log, in memory, so that no check depends on the reader's chapter 3. Its records
+/// outlive `close`, as those of a file do. For many threads.
+final class ListLog implements Log {
+
+    private final List<byte[]> records = new ArrayList<>();
+    private boolean isFull;
+    private boolean wasClosed;
+
+    ListLog(String... texts) {
+        records.addAll(Values.of(texts));
+    }
+
+    @Override
+    public synchronized long append(List<byte[]> values) throws IOException {
+        if (values.isEmpty()) {
+            throw new Story(
+                    "Log.append was called with no value, and it takes one or more.",
+                    List.of(),
+                    "Append nothing if the log has all values of a command or a snapshot.");
+        }
+        if (isFull) {
+            throw new IOException("No space left on device");
+        }
+        long first = end();
+        values.forEach(value -> records.add(value.clone()));
+        notifyAll();
+        return first;
+    }
+
+    @Override
+    public synchronized Optional<byte[]> read(long offset) {
+        return offset < 0 || offset >= end()
+                ? Optional.empty()
+                : Optional.of(records.get((int) offset).clone());
+    }
+
+    @Override
+    public synchronized long end() {
+        return records.size();
+    }
+
+    @Override
+    public synchronized boolean await(long offset, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + NANOSECONDS.convert(timeout);
+        while (offset >= end() && deadline - System.nanoTime() > 0) {
+            NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+        return offset < end();
+    }
+
+    @Override
+    public synchronized void close() {
+        wasClosed = true;
+    }
+
+    synchronized boolean wasClosed() {
+        return wasClosed;
+    }
+
+    /// Every later append fails.
+    synchronized void fill() {
+        isFull = true;
+    }
+}

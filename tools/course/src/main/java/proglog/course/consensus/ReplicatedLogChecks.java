@@ -1,0 +1,296 @@
+package proglog.course.consensus;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Bytes;
+import proglog.OutcomeUnknownException;
+import proglog.consensus.Consensus;
+import proglog.consensus.EngineKind;
+import proglog.consensus.NotLeaderException;
+import proglog.consensus.StateMachine;
+import proglog.course.Log;
+import proglog.course.Story;
+
+/// Stage 8i: an append goes through Raft, and says truly what has come of it. First on a Raft that
+/// follows a script, then on three real nodes.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+public abstract class ReplicatedLogChecks {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60); // for a busy machine
+    private static final long LOOK_MILLIS = 100;
+    private static final int LOOKS_AT_A_LOCK = 20; // in a row, before a thread counts as stuck
+
+    private final List<String> steps = new ArrayList<>();
+    private final ListLog local = new ListLog();
+
+    /// For subclasses.
+    protected ReplicatedLogChecks() {}
+
+    /// The reader's machine on `log`.
+    protected abstract StateMachine<Long> machine(Log log);
+
+    /// The reader's replicated log.
+    protected abstract Log replicated(Consensus<Long> raft, Log local);
+
+    @Test
+    @Order(1)
+    void appendsABatchWithOneCommand() throws IOException {
+        ScriptedRaft raft = applyingAtOnce();
+        Log log = replicated(raft, local);
+
+        steps.add("append([red]) returns %s.".formatted(log.append(Values.of("red"))));
+        long second = log.append(Values.of("green", "blue"));
+        steps.add("append([green, blue]) returns %s.".formatted(second));
+
+        require(
+                raft.proposed().size() == 2,
+                "Two appends have proposed %s commands.".formatted(raft.proposed().size()),
+                "Propose one command for all values, or another client's may come between them.");
+        require(
+                Values.in(local).equals(List.of("red", "green", "blue")),
+                "The local log has %s.".formatted(Values.in(local)),
+                "Only the state machine appends to the local log, once a command is committed.");
+        require(
+                second == 1,
+                "The offset of green is 1.",
+                "Return the result of the proposal: what the state machine's apply has returned.");
+    }
+
+    @Test
+    @Order(2)
+    void returnsTheResultOfItsOwnCommand() throws IOException {
+        var raft = new ScriptedRaft(_ -> completedFuture(41L));
+
+        long first = replicated(raft, local).append(Values.of("red"));
+
+        steps.add("Commands of other clients come first, and the proposal completes with 41.");
+        require(
+                first == 41,
+                "append returns %s.".formatted(first),
+                "Only the result of the proposal tells the offset; the log's end does not.");
+    }
+
+    @Test
+    @Order(3)
+    void readsTheLocalLog() throws IOException, InterruptedException {
+        Log log = replicated(applyingAtOnce(), new ListLog("red", "green"));
+        steps.add("The local log has [red, green].");
+        String advice = "read, end and await ask the local log.";
+
+        require(
+                Values.in(log).equals(List.of("red", "green")) && log.read(2).isEmpty(),
+                "end and read show %s.".formatted(Values.in(log)),
+                advice);
+        require(log.await(1, PATIENCE), "await(1) returns false.", advice);
+        require(!log.await(2, Duration.ofMillis(1)), "await(2) returns true.", advice);
+    }
+
+    @Test
+    @Order(4)
+    void proposesInTheCurrentTerm() throws IOException {
+        ScriptedRaft raft = applyingAtOnce();
+        Log log = replicated(raft, local);
+        log.append(Values.of("red"));
+        raft.enterTerm(5);
+        steps.add("The node leads term 1, and appends [red].");
+        steps.add("It is elected again, in term 5, and a client appends [green].");
+
+        require(
+                failureOf(log).isEmpty(),
+                "The append fails, although the node leads.",
+                "Ask raft.leadership() for the term at each proposal.");
+    }
+
+    @Test
+    @Order(5)
+    void saysThatNothingHasHappenedIfRaftSaysSo() {
+        var refusal = new NotLeaderException("a", Optional.empty());
+        Log log = replicated(new ScriptedRaft(_ -> failedFuture(refusal)), local);
+        steps.add("The proposal fails with a NotLeaderException, a LogUnavailableException.");
+
+        Optional<Exception> failure = failureOf(log);
+
+        require(
+                failure.filter(NotLeaderException.class::isInstance).isPresent(),
+                told(failure),
+                "Throw Raft's own exception, the cause of the ExecutionException: it tells the"
+                        + " client that it may try again, and which node leads.");
+    }
+
+    @Test
+    @Order(6)
+    void saysThatTheOutcomeIsUnknownAndDoesNotTryAgain() {
+        var raft = new ScriptedRaft(_ -> failedFuture(new OutcomeUnknownException("no majority")));
+        Log log = replicated(raft, local);
+        steps.add("The proposal fails with an OutcomeUnknownException.");
+
+        Optional<Exception> failure = failureOf(log);
+
+        require(
+                raft.proposed().size() == 1,
+                "One append has proposed its command %s times.".formatted(raft.proposed().size()),
+                "The first command may still be committed. Then the values are in the log twice.");
+        require(
+                failure.filter(OutcomeUnknownException.class::isInstance).isPresent(),
+                told(failure),
+                "Throw an OutcomeUnknownException: the command may still be committed, and a"
+                        + " client that hears anything else may append it twice.");
+    }
+
+    @Test
+    @Order(7)
+    void servesOtherThreadsWhileAnAppendWaits() throws Exception {
+        var proposals = new Semaphore(0);
+        var committed = new CompletableFuture<Long>();
+        Log log =
+                replicated(
+                        new ScriptedRaft(_ -> {
+                            proposals.release();
+                            return committed.copy();
+                        }),
+                        local);
+        try {
+            for (String client : List.of("One client", "A second client")) {
+                steps.add(client + " appends, and Raft waits for a majority.");
+                requireProgress(() -> log.append(Values.of("red")), Optional.of(proposals));
+            }
+            steps.add("A third client reads.");
+            requireProgress(() -> log.read(log.end()), Optional.empty());
+        } finally {
+            committed.complete(0L);
+        }
+    }
+
+    // Waits until `call` has ended or has proposed. A thread that is merely slow is runnable.
+    private void requireProgress(Callable<?> call, Optional<Semaphore> proposals)
+            throws InterruptedException, ExecutionException {
+        var task = new FutureTask<>(call);
+        Thread thread = Thread.ofPlatform().daemon().start(task);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        for (int looks = 0; looks < LOOKS_AT_A_LOCK && deadline - System.nanoTime() > 0; ) {
+            try {
+                task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                require(
+                        proposals.isEmpty(),
+                        "append has returned before its command was committed.",
+                        "Wait for the future that raft.propose returns.");
+                return;
+            } catch (TimeoutException _) {
+                if (proposals.filter(Semaphore::tryAcquire).isPresent()) {
+                    return;
+                }
+                looks = thread.getState() == Thread.State.RUNNABLE ? 0 : looks + 1;
+            }
+        }
+        throw new Story(
+                "A client has to wait for the append of another.",
+                steps,
+                "Hold no lock while you wait for Raft. Raft puts commands in order by itself, and"
+                        + " stores those that come together with one sync.");
+    }
+
+    @Test
+    @Order(8)
+    void closesRaftAndThenTheLocalLog() throws IOException {
+        ScriptedRaft raft = applyingAtOnce();
+        List<Boolean> wasLogClosed = new ArrayList<>();
+        raft.onClose(() -> wasLogClosed.add(local.wasClosed()));
+        String advice = "Close Raft first, so that it applies no command to a closed log.";
+
+        replicated(raft, local).close();
+
+        require(!wasLogClosed.isEmpty(), "close has not closed Raft.", advice);
+        require(!wasLogClosed.getFirst(), "The local log was closed before Raft.", advice);
+        require(local.wasClosed(), "close has not closed the local log.", advice);
+    }
+
+    @Test
+    @Order(9)
+    void outlivesItsLeaderOnSofaJRaft(@TempDir Path folder) throws IOException {
+        outlivesItsLeader(EngineKind.JRAFT, folder);
+    }
+
+    @Test
+    @Order(10)
+    void outlivesItsLeaderOnYourRaft(@TempDir Path folder) throws IOException {
+        outlivesItsLeader(EngineKind.COURSE, folder);
+    }
+
+    private void outlivesItsLeader(EngineKind engine, Path folder) throws IOException {
+        replicated(applyingAtOnce(), local).close(); // starts no node for a class that is blank
+        Map<Path, Log> disks = new HashMap<>();
+        var design =
+                new LocalCluster.Design(
+                        engine,
+                        home -> disks.computeIfAbsent(home, _ -> new ListLog()),
+                        this::machine,
+                        this::replicated);
+        try (var cluster = new LocalCluster(design, folder, steps::add)) {
+            cluster.startAll();
+            int red = (int) cluster.append("red", "green");
+            String leader = cluster.awaitLeader();
+            cluster.stop(leader);
+            int blue = (int) cluster.append("blue");
+            cluster.restart(leader);
+
+            List<String> records = cluster.awaitSameRecords(Math.max(red + 2, blue + 1));
+
+            require(
+                    records.subList(red, red + 2).equals(List.of("red", "green"))
+                            && records.get(blue).equals("blue"),
+                    "An acknowledged record is not at its offset.",
+                    "Are the stages before this one green? ./learn check 8");
+        }
+    }
+
+    private ScriptedRaft applyingAtOnce() {
+        StateMachine<Long> machine = machine(local);
+        List<Bytes> committed = new ArrayList<>();
+        return new ScriptedRaft(command -> {
+            committed.add(command);
+            return completedFuture(machine.apply(committed.size(), command));
+        });
+    }
+
+    private static Optional<Exception> failureOf(Log log) {
+        try {
+            log.append(Values.of("green"));
+            return Optional.empty();
+        } catch (UnsupportedOperationException unwritten) {
+            throw unwritten;
+        } catch (IOException | RuntimeException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private static String told(Optional<Exception> failure) {
+        return failure.map(e -> "append throws " + e).orElse("append returns an offset.");
+    }
+
+    private void require(boolean holds, String otherwise, String advice) {
+        if (!holds) {
+            throw new Story(otherwise, steps, advice);
+        }
+    }
+}
