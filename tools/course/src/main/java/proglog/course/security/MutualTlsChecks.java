@@ -1,0 +1,101 @@
+package proglog.course.security;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.ServerCredentials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.course.Story;
+
+/// Stage 5b: the server knows which client has reached it.
+@TestMethodOrder(OrderAnnotation.class)
+public abstract class MutualTlsChecks {
+
+    protected MutualTlsChecks() {}
+
+    protected abstract ServerCredentials forServer(Path certs) throws IOException;
+
+    protected abstract ChannelCredentials forClient(Path certs, String name) throws IOException;
+
+    @Test
+    @Order(1)
+    void theServerRefusesAStranger(@TempDir Path certs) throws IOException {
+        Authority ours = Authority.in(certs);
+        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+            Outcome outcome = server.call(ours.stranger());
+            if (outcome.reachedService()) {
+                throw new Story(
+                        "A stranger got in.",
+                        List.of(
+                                "A stranger connects with TLS, and shows no certificate.",
+                                "The stranger calls Produce.",
+                                outcome.toString()),
+                        "TLS has proved only who the server is. Does the server require a"
+                                + " certificate of the client?");
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
+    void theServerRefusesAForgedCertificate(@TempDir Path certs, @TempDir Path forged)
+            throws IOException {
+        Authority ours = Authority.in(certs);
+        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+            Outcome outcome = server.call(ours.clientOf(Authority.in(forged), "root"));
+            if (outcome.reachedService()) {
+                throw new Story(
+                        "A stranger got in with a forged certificate.",
+                        List.of(
+                                "A stranger makes an authority, and a certificate for root.",
+                                "The stranger shows it, and calls Produce.",
+                                outcome.toString()),
+                        "Anyone can make a certificate. Does the server trust only ca.pem?");
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    void theServerAdmitsEveryClientOfTheAuthority(@TempDir Path certs) throws IOException {
+        Authority ours = Authority.in(certs);
+        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+            for (String name : List.of("root", "nobody")) {
+                Outcome outcome = server.call(ours.client(name));
+                if (!outcome.status().isOk()) {
+                    throw new Story(
+                            "Your server refused a certificate of your own authority.",
+                            List.of("A client shows " + name + ".pem.", outcome.toString()),
+                            "Does the server trust ca.pem?");
+                }
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
+    void theClientShowsTheCertificateOfItsName(@TempDir Path certs) throws IOException {
+        try (ProbeServer server = ProbeServer.start(Authority.in(certs).server())) {
+            for (String name : List.of("root", "nobody")) {
+                Outcome outcome = server.call(forClient(certs, name));
+                if (!outcome.subject().equals(Optional.of("CN=" + name))) {
+                    throw new Story(
+                            "Your client did not prove that it is " + name + ".",
+                            List.of(
+                                    "forClient(certs, \"" + name + "\") calls a server.",
+                                    outcome.toString(),
+                                    "The service saw "
+                                            + outcome.subject().orElse("no certificate")
+                                            + "."),
+                            "Does the client show %s.pem, with %<s-key.pem?".formatted(name));
+                }
+            }
+        }
+    }
+}

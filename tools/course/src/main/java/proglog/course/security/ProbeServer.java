@@ -1,0 +1,263 @@
+package proglog.course.security;
+
+import com.google.protobuf.Empty;
+import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
+import io.grpc.HandlerRegistry;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import proglog.course.Story;
+import proglog.v1.LogGrpc;
+
+/// A server on the loopback address that answers every method with an empty message, and the
+/// clients that call it. For one call at a time.
+final class ProbeServer implements AutoCloseable {
+
+    private static final String HOST = "127.0.0.1";
+    private static final int PATIENCE_SECONDS = 60;
+
+    // gRPC logs each failed handshake with a stack trace, and here they are meant to fail. The
+    // field keeps the logger, and so its level, from being collected.
+    private static final Logger TRANSPORT =
+            Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
+
+    private final Server server;
+    private final Optional<ServerInterceptor> guard;
+    private final IdentityHashMap<ChannelCredentials, ManagedChannel> channels =
+            new IdentityHashMap<>();
+    private volatile Visit visit = new Visit(); // written by the calling thread
+
+    private ProbeServer(ServerCredentials credentials, Optional<ServerInterceptor> guard) {
+        this.guard = guard;
+        this.server =
+                NettyServerBuilder.forAddress(address(0), credentials)
+                        .fallbackHandlerRegistry(new EveryMethod())
+                        .build();
+    }
+
+    static ProbeServer start(ServerCredentials credentials) throws IOException {
+        return new ProbeServer(credentials, Optional.empty()).listen();
+    }
+
+    /// A server whose calls pass `guard` before they reach the service.
+    static ProbeServer start(ServerCredentials credentials, ServerInterceptor guard)
+            throws IOException {
+        return new ProbeServer(credentials, Optional.of(guard)).listen();
+    }
+
+    private ProbeServer listen() throws IOException {
+        TRANSPORT.setLevel(Level.OFF);
+        server.start();
+        return this;
+    }
+
+    Outcome call(ChannelCredentials client) {
+        return call(client, "log.v1.Log/Produce");
+    }
+
+    /// Calls `method`. The calls of one `client` share a connection.
+    Outcome call(ChannelCredentials client, String method) {
+        return call(channels.computeIfAbsent(client, _ -> connect(client, HOST)), method);
+    }
+
+    /// Calls this server as a client does that believes it has reached `host`.
+    Outcome callAsHost(ChannelCredentials client, String host) {
+        ManagedChannel channel = connect(client, host);
+        try {
+            return call(channel, "log.v1.Log/Produce");
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static InetSocketAddress address(int port) {
+        return new InetSocketAddress(InetAddress.ofLiteral(HOST), port);
+    }
+
+    private ManagedChannel connect(ChannelCredentials client, String host) {
+        return NettyChannelBuilder.forAddress(address(server.getPort()), client)
+                .overrideAuthority(host)
+                .build();
+    }
+
+    private Outcome call(ManagedChannel channel, String method) {
+        visit = new Visit();
+        Status status = Status.OK;
+        try {
+            ClientCalls.blockingUnaryCall(
+                    channel,
+                    descriptor(method, MethodType.UNARY),
+                    CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS),
+                    Empty.getDefaultInstance());
+        } catch (StatusRuntimeException failure) {
+            status = failure.getStatus();
+        }
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            throw new Story(
+                    "A call was neither answered nor refused.",
+                    List.of("A client calls " + method + ".", "It waits for a minute."),
+                    "Does your code wait for something?");
+        }
+        return visit.outcome(method, status);
+    }
+
+    private static MethodDescriptor<Empty, Empty> descriptor(String method, MethodType type) {
+        var empty = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        return MethodDescriptor.newBuilder(empty, empty)
+                .setFullMethodName(method)
+                .setType(type)
+                .build();
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(ManagedChannel::shutdownNow);
+        server.shutdownNow();
+    }
+
+    /// Serves any name; the log's methods are streams where they are in `log.proto`.
+    private final class EveryMethod extends HandlerRegistry {
+
+        @Override
+        public ServerMethodDefinition<?, ?> lookupMethod(String method, @Nullable String host) {
+            MethodType type =
+                    LogGrpc.getServiceDescriptor().getMethods().stream()
+                            .filter(known -> known.getFullMethodName().equals(method))
+                            .map(MethodDescriptor::getType)
+                            .findFirst()
+                            .orElse(MethodType.UNARY);
+            return ServerMethodDefinition.create(descriptor(method, type), visit);
+        }
+    }
+
+    /// The server's side of one call. The guard runs under the lock, so a client that has its
+    /// status sees all that the guard did, also after it closed the call.
+    private final class Visit implements ServerCallHandler<Empty, Empty> {
+
+        private boolean reachedService;
+        private boolean closed;
+        private boolean ignored;
+        private Optional<String> subject = Optional.empty();
+        private @Nullable RuntimeException thrown;
+
+        @Override
+        public synchronized ServerCall.Listener<Empty> startCall(
+                ServerCall<Empty, Empty> call, Metadata headers) {
+            ServerCall<Empty, Empty> watched = watch(call);
+            try {
+                return watch(
+                        watched,
+                        guard.isEmpty()
+                                ? serve(watched, headers)
+                                : guard.get().interceptCall(watched, headers, this::serve));
+            } catch (RuntimeException failure) {
+                thrown = failure;
+                abort(watched);
+                return new ServerCall.Listener<>() {};
+            }
+        }
+
+        private ServerCall<Empty, Empty> watch(ServerCall<Empty, Empty> call) {
+            return new SimpleForwardingServerCall<>(call) {
+                @Override
+                public void close(Status status, Metadata trailers) {
+                    synchronized (Visit.this) {
+                        closed = true;
+                        super.close(status, trailers);
+                    }
+                }
+            };
+        }
+
+        // Without this, a guard that forgets to close a call would fail only by a time-out.
+        private ServerCall.Listener<Empty> watch(
+                ServerCall<Empty, Empty> call, ServerCall.Listener<Empty> listener) {
+            call.request(1);
+            return new SimpleForwardingServerCallListener<>(listener) {
+                @Override
+                public void onHalfClose() {
+                    synchronized (Visit.this) {
+                        super.onHalfClose();
+                        ignored = !closed;
+                        abort(call);
+                    }
+                }
+            };
+        }
+
+        private void abort(ServerCall<Empty, Empty> call) {
+            if (!closed) {
+                call.close(Status.ABORTED, new Metadata());
+            }
+        }
+
+        private synchronized ServerCall.Listener<Empty> serve(
+                ServerCall<Empty, Empty> call, Metadata unused) {
+            reachedService = true;
+            subject = subjectOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+            return new ServerCall.Listener<>() {
+                @Override
+                public void onHalfClose() {
+                    if (!closed) {
+                        call.sendHeaders(new Metadata());
+                        call.sendMessage(Empty.getDefaultInstance());
+                        call.close(Status.OK, new Metadata());
+                    }
+                }
+            };
+        }
+
+        synchronized Outcome outcome(String method, Status status) {
+            if (thrown != null) {
+                throw thrown;
+            }
+            if (ignored) {
+                throw new Story(
+                        "A call was neither answered nor closed, so its client would wait for"
+                                + " ever.",
+                        List.of("A client calls " + method + ".", "Nothing happens."),
+                        "Return the listener of next.startCall, or end the call with call.close.");
+            }
+            return new Outcome(status, reachedService, subject);
+        }
+    }
+
+    private static Optional<String> subjectOf(@Nullable SSLSession session) {
+        try {
+            return session == null
+                    ? Optional.empty()
+                    : Optional.of(session.getPeerPrincipal().getName());
+        } catch (SSLPeerUnverifiedException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package proglog.course.security;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ServerCredentials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.course.Story;
+
+/// Stage 5a: the connection is encrypted, and the client knows which server it has reached.
+@TestMethodOrder(OrderAnnotation.class)
+public abstract class TlsChecks {
+
+    protected TlsChecks() {}
+
+    protected abstract ServerCredentials forServer(Path certs) throws IOException;
+
+    protected abstract ChannelCredentials forClient(Path certs, String name) throws IOException;
+
+    @Test
+    @Order(1)
+    void theServerSpeaksOnlyTls(@TempDir Path certs) throws IOException {
+        Authority ours = Authority.in(certs);
+        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+            Outcome plain = server.call(InsecureChannelCredentials.create());
+            if (plain.reachedService()) {
+                throw new Story(
+                        "Your server speaks plaintext, which anyone on the network can read.",
+                        List.of("A client connects without TLS.", plain.toString()),
+                        "Does forServer return TlsServerCredentials?");
+            }
+            Outcome root = server.call(ours.client("root"));
+            if (!root.status().isOk()) {
+                throw new Story(
+                        "A client of your own authority cannot call your server.",
+                        List.of("A client trusts ca.pem, and has root.pem.", root.toString()),
+                        "Does the server show server.pem, with server-key.pem? If it asks for the"
+                                + " client's certificate, does it trust ca.pem?");
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
+    void theClientReachesOurServer(@TempDir Path certs) throws IOException {
+        try (ProbeServer server = ProbeServer.start(Authority.in(certs).server())) {
+            Outcome outcome = server.call(forClient(certs, "root"));
+            if (!outcome.status().isOk()) {
+                throw new Story(
+                        "Your client cannot call a server of your own authority.",
+                        List.of("A server shows server.pem.", outcome.toString()),
+                        "Does forClient use TLS, and trust ca.pem? Without a trust manager it"
+                                + " trusts only the public authorities of the web.");
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    void theClientRefusesAnImpostor(@TempDir Path certs, @TempDir Path forged) throws IOException {
+        Authority.in(certs);
+        try (ProbeServer impostor = ProbeServer.start(Authority.in(forged).serverForAnyone())) {
+            Outcome outcome = impostor.call(forClient(certs, "root"));
+            if (outcome.reachedService()) {
+                throw new Story(
+                        "Your client sent its records to an impostor.",
+                        List.of(
+                                "An impostor makes an authority of its own, and a server.pem.",
+                                "Your client connects to the impostor.",
+                                outcome.toString()),
+                        "Encryption is of no use with the wrong server. Trust only ca.pem.");
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
+    void theClientRefusesTheCertificateOfAnotherHost(@TempDir Path certs) throws IOException {
+        try (ProbeServer server = ProbeServer.start(Authority.in(certs).server())) {
+            Outcome outcome = server.callAsHost(forClient(certs, "root"), "log.invalid");
+            if (outcome.reachedService()) {
+                throw new Story(
+                        "Your client accepted a certificate that names another host.",
+                        List.of(
+                                "Your client calls the host log.invalid.",
+                                "A server answers with a certificate for localhost.",
+                                outcome.toString()),
+                        "gRPC compares the host name if you pass it the file ca.pem.");
+            }
+        }
+    }
+}
