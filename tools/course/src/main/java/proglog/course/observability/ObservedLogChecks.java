@@ -1,0 +1,142 @@
+package proglog.course.observability;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
+import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.LogUnavailableException;
+import proglog.course.Log;
+import proglog.course.Story;
+import proglog.course.observability.ScriptedLog.Step;
+
+/// What the checks of chapter 6 share: a log to observe, an SDK that keeps all in memory, and the
+/// steps of the story so far. [CounterChecks], [HistogramChecks] and [SpanChecks] extend it.
+@TestMethodOrder(OrderAnnotation.class)
+public abstract class ObservedLogChecks {
+
+    private final List<String> steps = new ArrayList<>();
+    private final InMemoryMetricReader metrics = InMemoryMetricReader.create();
+
+    final ScriptedLog inner = new ScriptedLog();
+    final InMemorySpanExporter spans = InMemorySpanExporter.create();
+    final OpenTelemetrySdk telemetry =
+            OpenTelemetrySdk.builder()
+                    .setMeterProvider(
+                            SdkMeterProvider.builder().registerMetricReader(metrics).build())
+                    .setTracerProvider(
+                            SdkTracerProvider.builder()
+                                    .addSpanProcessor(SimpleSpanProcessor.create(spans))
+                                    .build())
+                    .build();
+
+    ObservedLogChecks() {}
+
+    /// The reader's log around `log`.
+    protected abstract Log observe(Log log, OpenTelemetry telemetry);
+
+    @AfterEach
+    final void closeTelemetry() {
+        telemetry.close();
+    }
+
+    final Log observed() {
+        return observe(inner, telemetry);
+    }
+
+    static List<byte[]> values(int count) {
+        return Collections.nCopies(count, new byte[] {1, 2, 3, 4, 5});
+    }
+
+    /// A checked failure, as of a disk, and an unchecked one, as of a cluster.
+    static List<Exception> failures() {
+        return List.of(
+                new IOException("the disk is full"), new LogUnavailableException("no leader"));
+    }
+
+    final void step(String step) {
+        steps.add(step);
+    }
+
+    final Story story(String broken, String advice) {
+        return new Story(broken, steps, advice);
+    }
+
+    /// The metrics called `name`.
+    final List<MetricData> metrics(String name) {
+        return metrics.collectAllMetrics().stream()
+                .filter(metric -> metric.getName().equals(name))
+                .toList();
+    }
+
+    /// Says which metrics there are, to show a misspelt name.
+    final String metricNames() {
+        return "The metrics with values are "
+                + metrics.collectAllMetrics().stream().map(MetricData::getName).sorted().toList()
+                + ".";
+    }
+
+    /// Lets the inner log throw `failure` during `operation`, and expects the same exception.
+    final void fail(String name, Exception failure, Step operation) throws IOException {
+        step("The inner log's %s throws %s.".formatted(name, failure));
+        inner.duringNext(() -> {
+            if (failure instanceof IOException checked) {
+                throw checked;
+            }
+            throw (RuntimeException) failure;
+        });
+        String advice = "Observing must change nothing. Throw the same exception again.";
+        try {
+            operation.run();
+        } catch (IOException | RuntimeException thrown) {
+            if (thrown.equals(failure)) {
+                return;
+            }
+            if (thrown instanceof UnsupportedOperationException) {
+                throw thrown;
+            }
+            step("Your log throws " + thrown + ".");
+            throw (Story) story("The caller got another exception.", advice).initCause(thrown);
+        }
+        step("Your log returns as if all were well.");
+        throw story("A failure was hidden from the caller.", advice);
+    }
+
+    /// Runs `append` on another thread, while this one is inside of an append.
+    final void meanwhile(Step append) throws IOException {
+        var second =
+                new FutureTask<>(() -> {
+                    append.run();
+                    return true;
+                });
+        Thread.ofPlatform().daemon().start(second);
+        try {
+            second.get(10, TimeUnit.SECONDS);
+        } catch (ExecutionException failure) {
+            throw new AssertionError("The second append failed.", failure.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        } catch (TimeoutException _) {
+            step("The second append waits for the first.");
+            throw story(
+                    "Appends no longer run at the same time, so they cannot share a sync.",
+                    "Hold no lock around the inner log. The instruments are thread-safe.");
+        }
+    }
+}

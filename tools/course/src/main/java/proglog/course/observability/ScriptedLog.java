@@ -1,0 +1,65 @@
+package proglog.course.observability;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import proglog.course.Log;
+
+/// A log in memory that does what a check says inside its next append or read. For many threads.
+final class ScriptedLog implements Log {
+
+    @FunctionalInterface
+    interface Step {
+        void run() throws IOException;
+    }
+
+    /// The calls of `await` and `close`.
+    final List<String> calls = new CopyOnWriteArrayList<>();
+
+    private final List<byte[]> records = new ArrayList<>(); // guarded by this
+    private final AtomicReference<Step> next = new AtomicReference<>(() -> {});
+
+    /// Runs `step` at the start of the next append or read, on its thread.
+    void duringNext(Step step) {
+        next.set(step);
+    }
+
+    @Override
+    public long append(List<byte[]> values) throws IOException {
+        next.getAndSet(() -> {}).run();
+        synchronized (this) {
+            records.addAll(values);
+            return (long) records.size() - values.size();
+        }
+    }
+
+    @Override
+    public Optional<byte[]> read(long offset) throws IOException {
+        next.getAndSet(() -> {}).run();
+        synchronized (this) {
+            return offset >= 0 && offset < records.size()
+                    ? Optional.of(records.get((int) offset))
+                    : Optional.empty();
+        }
+    }
+
+    @Override
+    public synchronized long end() {
+        return records.size();
+    }
+
+    @Override
+    public boolean await(long offset, Duration timeout) {
+        calls.add("await(" + offset + ", " + timeout + ")");
+        return offset < end();
+    }
+
+    @Override
+    public void close() {
+        calls.add("close()");
+    }
+}

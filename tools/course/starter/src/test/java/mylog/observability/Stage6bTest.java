@@ -1,0 +1,13 @@
+package mylog.observability;
+
+import io.opentelemetry.api.OpenTelemetry;
+import proglog.course.Log;
+import proglog.course.observability.HistogramChecks;
+
+final class Stage6bTest extends HistogramChecks {
+
+    @Override
+    protected Log observe(Log log, OpenTelemetry telemetry) {
+        return new ObservedLog(log, telemetry);
+    }
+}
