@@ -1,0 +1,141 @@
+package proglog.course.http;
+
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.course.Log;
+
+/// Stage 1c: a handler serves a log over HTTP.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+public abstract class HttpChecks {
+
+    private static final String HELLO = "{\"record\":{\"value\":\"aGVsbG8=\"}}";
+
+    /// A new, empty log.
+    protected abstract Log newLog();
+
+    /// The reader's handler for `log`.
+    protected abstract HttpHandler handler(Log log);
+
+    @Test
+    @Order(1)
+    void appendsTheValueOfAPost() throws Exception {
+        Log log = newLog();
+        try (Curl curl = Curl.serve(handler(log))) {
+            curl.call("POST", "/", HELLO).expect("{\"offset\":0}");
+            curl.call("POST", "/", HELLO).expect("{\"offset\":1}");
+
+            String stored = Values.read(log, 0);
+            if (!stored.equals("\"hello\"")) {
+                throw curl.story(
+                        "The log holds %s instead of \"hello\".".formatted(stored),
+                        "Decode the base64, and append the bytes to the log that the handler was"
+                                + " given.");
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
+    void readsARecordInThreeWays() throws Exception {
+        Log log = newLog();
+        log.append(Values.of("0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "hello"));
+        String record = "{\"record\":{\"value\":\"aGVsbG8=\",\"offset\":10}}";
+
+        try (Curl curl = Curl.serve(handler(log))) {
+            curl.call("GET", "/records/10", "").expect(record);
+            curl.call("GET", "/?offset=10", "").expect(record);
+            curl.call("GET", "/", "{\"offset\":10}").expect(record);
+        }
+    }
+
+    @Test
+    @Order(3)
+    void keepsAnyBytes() throws Exception {
+        // Nothing, bytes that are no text, and more than one read of the socket brings.
+        List<String> values = List.of("", "AP/+gA==", "QUJD".repeat(50_000));
+
+        try (Curl curl = Curl.serve(handler(newLog()))) {
+            for (int i = 0; i < values.size(); i++) {
+                String value = values.get(i);
+                curl.call("POST", "/", "{ \"record\": { \"value\": \"%s\" } }".formatted(value))
+                        .expect("{\"offset\":%s}".formatted(i));
+                curl.call("GET", "/records/" + i, "")
+                        .expect(
+                                "{\"record\":{\"value\":\"%s\",\"offset\":%s}}"
+                                        .formatted(value, i));
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
+    void answers404WhenThereIsNothing() throws Exception {
+        try (Curl curl = Curl.serve(handler(newLog()))) {
+            curl.call("GET", "/records/0", "").expectError(404, "The log has no such record.");
+            curl.call("GET", "/records/4294967296", "")
+                    .expectError(404, "An offset is a long, and the log has no such record.");
+            curl.call("GET", "/favicon.ico", "").expectError(404, "That path is no route.");
+            curl.call("POST", "/other", HELLO).expectError(404, "That path is no route.");
+        }
+    }
+
+    @Test
+    @Order(5)
+    void answers400ToABadRequest() throws Exception {
+        Log log = newLog();
+        try (Curl curl = Curl.serve(handler(log))) {
+            curl.call("POST", "/", "hello").expectError(400, "The body is not JSON.");
+            curl.call("POST", "/", "{\"record\":{}}").expectError(400, "The value is missing.");
+            curl.call("POST", "/", "{}").expectError(400, "The record is missing.");
+            curl.call("POST", "/", "{\"record\":{\"value\":\"***\"}}")
+                    .expectError(400, "The value is not base64.");
+            curl.call("GET", "/records/one", "").expectError(400, "The offset is not a number.");
+            curl.call("GET", "/", "{}").expectError(400, "The offset is missing.");
+
+            if (log.end() != 0) {
+                throw curl.story("A bad request appended a record.", "Check first, then append.");
+            }
+        }
+    }
+
+    @Test
+    @Order(6)
+    void answers500WhenTheLogFails() throws Exception {
+        String advice = "The log threw an IOException. That is not the client's mistake.";
+
+        try (Curl curl = Curl.serve(handler(new FailingLog()))) {
+            curl.call("POST", "/", HELLO).expectError(500, advice);
+            curl.call("GET", "/records/0", "").expectError(500, advice);
+        }
+    }
+
+    private static final class FailingLog implements Log {
+
+        @Override
+        public long append(List<byte[]> values) throws IOException {
+            throw new IOException("the disk is full");
+        }
+
+        @Override
+        public Optional<byte[]> read(long offset) throws IOException {
+            throw new IOException("the disk is broken");
+        }
+
+        @Override
+        public long end() {
+            return 1;
+        }
+
+        @Override
+        public boolean await(long offset, Duration timeout) {
+            return offset < end();
+        }
+    }
+}

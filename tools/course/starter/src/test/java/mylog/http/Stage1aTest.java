@@ -1,0 +1,12 @@
+package mylog.http;
+
+import proglog.course.Log;
+import proglog.course.http.ListChecks;
+
+class Stage1aTest extends ListChecks {
+
+    @Override
+    protected Log newLog() {
+        return new MemoryLog();
+    }
+}

@@ -1,0 +1,12 @@
+package mylog.http;
+
+import proglog.course.Log;
+import proglog.course.http.LockChecks;
+
+class Stage1bTest extends LockChecks {
+
+    @Override
+    protected Log newLog() {
+        return new MemoryLog();
+    }
+}

@@ -1,0 +1,12 @@
+package mylog.http;
+
+import proglog.course.Log;
+import proglog.course.http.WaitChecks;
+
+class Stage1dTest extends WaitChecks {
+
+    @Override
+    protected Log newLog() {
+        return new MemoryLog();
+    }
+}
