@@ -1,9 +1,28 @@
-/// One log on several nodes. Read in this order: [Consensus] and [StateMachine] (`engines/api`),
-/// which separate Raft from the log; [ReplicatedLog]; `BatchCommand`, the bytes of a command;
-/// `LogStateMachine`, which counts offsets; `LeaderAppender`, which proposes each batch once;
-/// `AppendRouter`, which routes to the leader; `ReadableOffsets`, what may be read; `VoterChange`
-/// and `Voters`, which nodes vote. Programs use no class from `BatchCommand` on. [NodeCommand]
-/// starts a node.
+/// One log on several nodes.
+///
+/// [Consensus] and [StateMachine] (`engines/api`) separate Raft from the log, and [ReplicatedLog]
+/// is the log on any engine. An append takes this way:
+///
+/// 1. `AppendRouter` takes it to the leader, and retries while that is safe.
+/// 2. `LeaderAppender` proposes it as a `BatchCommand`, unless the same batch is in flight or
+///    applied.
+/// 3. When it is committed, `LogStateMachine` gives its records their offsets on every node. It
+///    only counts: the same commands in the same order give the same offsets.
+/// 4. `ReadableOffsets` shows the records to readers when they are on this node's disk, too.
+///
+/// With the default engine, Raft's entries are the only copy of the records. `Voters` and
+/// `VoterChange` turn gossip's members into voters, one change at a time. Programs should use none
+/// of these classes but [ReplicatedLog], although some are public. [NodeCommand] starts a node.
+///
+/// What it leaves out, and what that costs:
+///
+/// - There is one Raft group, and no partitioning. So every node stores every record, and more
+///   nodes make appends no faster.
+/// - A read is local unless it asks to be linearizable. So it may lag, on the leader too.
+/// - Only batches with a sequence are recognised, and only the latest. For any other, an unknown
+///   outcome stays unknown, and a caller that sends it again may store it twice.
+/// - Without a majority there are no appends. An operator has to recover a cluster that has lost
+///   its majority for good, and may lose records.
 @NullMarked
 package proglog.consensus;
 

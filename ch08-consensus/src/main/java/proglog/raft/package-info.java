@@ -1,7 +1,29 @@
 /// Raft as a state machine without threads, sockets, clocks or files.
 ///
-/// Read with figure 2 of the Raft paper beside it: [ServerState], [Follower], [Candidate],
-/// [Leader]. Everything else surrounds these four; [Raft] is what a program uses.
+/// A program tells [Raft] what happens: time passes, a message arrives, a client proposes, the disk
+/// has synced. It then takes an [Output]: what to store, to send and to apply. So the same code
+/// runs on real nodes (`proglog.consensus.course`) and in a simulator (`proglog.raft.sim`), where a
+/// seed decides every delay and crash.
+///
+/// Read with figure 2 of the Raft paper beside it: `ServerState`, then the roles `Follower`,
+/// `Candidate` and `Leader`, then `ServerRules`, which changes between them.
+///
+/// A message that promises something, a vote or a stored entry, waits until the disk has it. A
+/// server sends its own vote and its own acknowledgement to itself in the same way, so its disk
+/// needs no special case, and a leader sends entries while it still writes them.
+///
+/// From Ongaro's thesis come pre-vote, a leader that steps down without a majority, linearizable
+/// reads by a round of heartbeats, the transfer of leadership, and changes of one voter at a time.
+///
+/// What it leaves out, and what that costs:
+///
+/// - A follower gets one batch of entries at a time. So a long round trip limits the throughput.
+/// - The entries after the last snapshot, and the snapshot, are in memory. So a state must be
+///   small, and snapshots frequent.
+/// - There are no leases. So a linearizable read costs a round trip, and relies on no clock.
+/// - There is no joint consensus. So replacing a voter takes two changes.
+/// - Servers and their disks are trusted. One that forgets a synced write can lose committed
+///   entries.
 @NullMarked
 package proglog.raft;
 
