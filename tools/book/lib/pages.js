@@ -41,6 +41,7 @@ const RUN = [
   'docs/console.md',
   'docs/metrics.md',
   'docs/operating.md',
+  'docs/replication.md',
   'docs/backup.md',
   'docs/limits.md',
   'docs/kubernetes.md',
