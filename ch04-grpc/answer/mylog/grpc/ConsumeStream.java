@@ -12,6 +12,9 @@ import proglog.course.Log;
 /// Sends one consumer the records from an offset on, no faster than it reads them.
 final class ConsumeStream {
 
+    /// How long the thread may go on waiting for a record after its consumer has gone.
+    private static final Duration CANCEL_CHECK = Duration.ofSeconds(1);
+
     private final Log log;
     private final ConsumeRequest request;
     private final ServerCallStreamObserver<ConsumeResponse> call;
@@ -24,40 +27,35 @@ final class ConsumeStream {
 
     /// Returns at once: gRPC runs the two handlers only after the service's method has returned.
     void start() {
-        Thread sender = Thread.ofVirtual().name("consume-stream").unstarted(this::send);
         call.setOnReadyHandler(this::wake);
-        call.setOnCancelHandler(sender::interrupt);
-        sender.start();
+        // No interrupt: one that reaches a thread in a FileChannel closes the log's file.
+        call.setOnCancelHandler(this::wake);
+        Thread.ofVirtual().name("consume-stream").start(this::send);
     }
 
     private void send() {
         try {
-            for (long offset = request.getOffset(); ; offset++) {
-                awaitConsumer(); // first, so that no record waits in memory for the consumer
-                awaitRecord(offset);
-                call.onNext(response(LogService.read(log, offset)));
+            long offset = request.getOffset();
+            while (awaitConsumer()) { // first, so that no record waits in memory for the consumer
+                if (log.await(offset, CANCEL_CHECK)) {
+                    call.onNext(response(LogService.read(log, offset++)));
+                }
             }
-        } catch (InterruptedException _) {
-            // The consumer is gone, so there is no one to tell.
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | InterruptedException | RuntimeException failure) {
             call.onError(Statuses.of(failure));
         }
     }
 
-    private synchronized void awaitConsumer() throws InterruptedException {
-        while (!call.isReady()) {
+    /// Waits until the consumer can take a response. Returns false if it is gone.
+    private synchronized boolean awaitConsumer() throws InterruptedException {
+        while (!call.isReady() && !call.isCancelled()) {
             wait();
         }
+        return !call.isCancelled();
     }
 
     private synchronized void wake() {
         notifyAll();
-    }
-
-    private void awaitRecord(long offset) throws InterruptedException {
-        while (!log.await(offset, Duration.ofMinutes(1))) {
-            // A quiet log is no failure.
-        }
     }
 
     private ConsumeResponse response(Record record) {

@@ -14,6 +14,8 @@ import mylog.v1.LogGrpc;
 import mylog.v1.ProduceRequest;
 import mylog.v1.ProduceResponse;
 import mylog.v1.Record;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
 import proglog.ProducerSequence;
 import proglog.course.Log;
 
@@ -33,12 +35,8 @@ public class LogService extends LogGrpc.LogImplBase {
 
     @Override
     public void consume(ConsumeRequest request, StreamObserver<ConsumeResponse> call) {
-        answer(
-                call,
-                () ->
-                        ConsumeResponse.newBuilder()
-                                .setRecord(read(log, request.getOffset()))
-                                .build());
+        long offset = request.getOffset();
+        answer(call, () -> ConsumeResponse.newBuilder().setRecord(read(log, offset)).build());
     }
 
     @Override
@@ -103,8 +101,12 @@ public class LogService extends LogGrpc.LogImplBase {
     }
 
     static Record read(Log log, long offset) throws IOException {
-        byte[] value = log.read(offset).orElseThrow(() -> Statuses.outOfRange(offset, log.end()));
+        byte[] value = log.read(offset).orElseThrow(() -> outOfRange(log, offset));
         return Record.newBuilder().setValue(ByteString.copyFrom(value)).setOffset(offset).build();
+    }
+
+    private static RuntimeException outOfRange(Log log, long offset) {
+        return new OffsetOutOfRangeException(offset, new OffsetRange(0, log.end()));
     }
 
     /// Ends a unary call with the result of `work`, or with the status of its failure.

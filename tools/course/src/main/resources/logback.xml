@@ -1,5 +1,7 @@
 <!-- The libraries below a reader's code say only what is wrong. -->
 <configuration>
+  <!-- Each chapter has a logback.xml, too, and Logback would print thirty lines about that. -->
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="errors" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

@@ -1,0 +1,29 @@
+package mylog.grpc;
+
+import java.io.IOException;
+import java.util.List;
+import mylog.v1.LogGrpc;
+import proglog.ProducerSequence;
+import proglog.course.Log;
+
+/// Serves a log over gRPC. The lesson is `ch04-grpc/README.md`.
+///
+/// The superclass is generated from `src/main/proto/log.proto`. After stage 4a it has a method for
+/// each `rpc`, which answers `UNIMPLEMENTED` until this class overrides it.
+public class LogService extends LogGrpc.LogImplBase {
+
+    private final Log log;
+
+    public LogService(Log log) {
+        this.log = log;
+    }
+
+    // Stage 4b: override produce, consume and getOffsets.
+    // Stage 4c: override produceStream and consumeStream.
+
+    /// Make every append through this method: the server of a cluster overrides it, to recognise a
+    /// request that is sent again.
+    protected long append(List<byte[]> values, ProducerSequence sequence) throws IOException {
+        return log.append(values);
+    }
+}

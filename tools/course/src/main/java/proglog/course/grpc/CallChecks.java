@@ -1,0 +1,162 @@
+package proglog.course.grpc;
+
+import static proglog.course.grpc.Messages.consume;
+import static proglog.course.grpc.Messages.consumed;
+import static proglog.course.grpc.Messages.produceRecord;
+import static proglog.course.grpc.Messages.produceValues;
+import static proglog.course.grpc.Messages.produced;
+import static proglog.v1.LogGrpc.getConsumeMethod;
+import static proglog.v1.LogGrpc.getGetOffsetsMethod;
+import static proglog.v1.LogGrpc.getProduceMethod;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.ProducerSequence;
+import proglog.v1.ConsumeResponse;
+import proglog.v1.GetOffsetsRequest;
+import proglog.v1.GetOffsetsResponse;
+import proglog.v1.ProduceRequest;
+import proglog.v1.Record;
+
+/// Stage 4b: calls with one request and one response.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+public abstract class CallChecks extends ServiceChecks {
+
+    private static final String OFFSET_AND_COUNT =
+            "Answer with the offset that the append returned, and with the number of values.";
+
+    @Test
+    @Order(1)
+    void producesARecord() throws Exception {
+        try (Scene scene = start()) {
+            scene.call(getProduceMethod(), produceRecord("a"))
+                    .expect(produced(0, 1), OFFSET_AND_COUNT)
+                    .expectOk();
+            scene.call(getProduceMethod(), produceRecord(""))
+                    .expect(produced(1, 1), "An empty value is a record, too: ask hasRecord().")
+                    .expectOk();
+
+            scene.expectStored("Append the bytes of the record's value.", "a", "");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void producesValuesWithOneAppend() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a");
+
+            scene.call(getProduceMethod(), produceValues("b", "c", "d"))
+                    .expect(produced(1, 3), OFFSET_AND_COUNT)
+                    .expectOk();
+
+            scene.expectStored("Append all values, in their order.", "a", "b", "c", "d");
+            if (scene.log.appends() != 1) {
+                throw scene.story(
+                        "The request became %s appends.".formatted(scene.log.appends()),
+                        "Append its values with one call, or another producer's records can come"
+                                + " between them.");
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    void consumesARecord() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a", "b");
+
+            scene.call(getConsumeMethod(), consume(1))
+                    .expect(consumed(1, "b"), "Set both the value and the offset of the record.")
+                    .expectOk();
+        }
+    }
+
+    @Test
+    @Order(4)
+    void keepsBytesThatAreNoText() throws Exception {
+        Record record = Record.newBuilder().setValue(ByteString.fromHex("00fffe80")).build();
+        String advice =
+                "A value is bytes: use toByteArray and ByteString.copyFrom, never a String.";
+        try (Scene scene = start()) {
+            scene.call(getProduceMethod(), ProduceRequest.newBuilder().setRecord(record).build())
+                    .expect(produced(0, 1), advice);
+
+            scene.call(getConsumeMethod(), consume(0))
+                    .expect(ConsumeResponse.newBuilder().setRecord(record).build(), advice);
+        }
+    }
+
+    @Test
+    @Order(5)
+    void tellsTheOffsets() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a", "b", "c");
+
+            scene.call(getGetOffsetsMethod(), GetOffsetsRequest.getDefaultInstance())
+                    .expect(
+                            GetOffsetsResponse.newBuilder().setNext(3).build(),
+                            "first is 0, and next is the end of the log.")
+                    .expectOk();
+        }
+    }
+
+    @Test
+    @Order(6)
+    void refusesAnOffsetWithoutARecord() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a");
+
+            scene.call(getConsumeMethod(), consume(1))
+                    .expectEnd(
+                            Status.Code.OUT_OF_RANGE,
+                            "When the log has no record, call onError with that status.");
+        }
+    }
+
+    @Test
+    @Order(7)
+    void refusesARequestWithBothOrNeither() throws Exception {
+        String advice =
+                "A request holds either a record or values. Refuse any other before you append.";
+        try (Scene scene = start()) {
+            scene.call(getProduceMethod(), produceValues())
+                    .expectEnd(Status.Code.INVALID_ARGUMENT, advice);
+            scene.call(
+                            getProduceMethod(),
+                            produceRecord("a").toBuilder().mergeFrom(produceValues("b")).build())
+                    .expectEnd(Status.Code.INVALID_ARGUMENT, advice);
+
+            scene.expectStored(advice);
+        }
+    }
+
+    @Test
+    @Order(8)
+    void translatesEachFailureOfTheLog() throws Exception {
+        for (Failure failure : Failure.all()) {
+            try (Scene scene = start()) {
+                scene.fill("a");
+                failure.happenOn(scene, "a");
+
+                scene.call(getProduceMethod(), produceRecord("a"))
+                        .expectEnd(failure.code(), TRANSLATE);
+                scene.call(getConsumeMethod(), consume(0)).expectEnd(failure.code(), TRANSLATE);
+            }
+        }
+    }
+
+    @Test
+    @Order(9)
+    void appendsThroughTheMethodThatAClusterOverrides() throws Exception {
+        try (Scene scene = start()) {
+            scene.call(getProduceMethod(), numbered(3)).expect(produced(0, 1), OFFSET_AND_COUNT);
+
+            expectSequences(scene, new ProducerSequence(7, 3));
+        }
+    }
+}

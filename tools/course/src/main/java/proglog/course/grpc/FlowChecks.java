@@ -1,0 +1,199 @@
+package proglog.course.grpc;
+
+import static proglog.course.grpc.Messages.consume;
+import static proglog.course.grpc.Messages.consumed;
+import static proglog.course.grpc.Messages.produceRecord;
+import static proglog.course.grpc.Messages.produced;
+import static proglog.course.grpc.SlowConsumer.RECORDS;
+import static proglog.v1.LogGrpc.getConsumeStreamMethod;
+import static proglog.v1.LogGrpc.getProduceMethod;
+
+import io.grpc.BindableService;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.course.Log;
+
+/// Stage 4d: a consumer that is slow, or gone, costs the server little.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+public abstract class FlowChecks {
+
+    private static final int MOST_READS = 1_000;
+
+    /// More than the threads that a service may share among its streams.
+    private static final int CONSUMERS = 5;
+
+    private static final String WAKE =
+            "Let the on-ready handler wake the sender. gRPC runs it only after consumeStream has"
+                    + " returned.";
+
+    /// The reader's service for `log`.
+    protected abstract BindableService service(Log log);
+
+    @Test
+    @Order(1)
+    void readsLittleForAConsumerThatStopsReading() throws Exception {
+        for (int batchBytes : new int[] {0, 100}) {
+            try (Scene scene = Scene.start(this::service)) {
+                SlowConsumer.fill(scene);
+                SlowConsumer.stall(scene, batchBytes);
+
+                SlowConsumer.settle(scene);
+
+                if (scene.log.reads() > MOST_READS) {
+                    scene.step(
+                            "the service read %s records from the log"
+                                    .formatted(scene.log.reads()));
+                    throw scene.story(
+                            "Records pile up in the server's memory for a consumer that does not"
+                                    + " read.",
+                            "onNext never blocks. Wait until isReady() is true before you read the"
+                                    + " next record.");
+                }
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
+    void goesOnWhenTheConsumerDoes() throws Exception {
+        try (Scene scene = Scene.start(this::service)) {
+            SlowConsumer.fill(scene);
+            var consumer = SlowConsumer.stall(scene, 0);
+            SlowConsumer.settle(scene);
+
+            scene.step("the consumer went on, and asked for one response at a time");
+            for (int offset = 1; offset < 200; offset++) {
+                consumer.askFor(1).expect(consumed(offset, String.valueOf(offset)), WAKE);
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    void doesNotPollTheConsumer() throws Exception {
+        try (Scene scene = Scene.start(this::service)) {
+            SlowConsumer.fill(scene);
+            SlowConsumer.stall(scene, 0);
+            SlowConsumer.settle(scene);
+            long before = scene.watch.readyChecks.get();
+
+            if (scene.within(
+                    Duration.ofMillis(300), () -> scene.watch.readyChecks.get() > before + 5)) {
+                scene.step("the service called isReady() again and again");
+                throw scene.story("The service polls a consumer that does not read.", WAKE);
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
+    void servesOtherClientsMeanwhile() throws Exception {
+        String advice =
+                "A slow consumer delays another client. Give each stream its own thread and its own"
+                        + " lock.";
+        try (Scene scene = Scene.start(this::service)) {
+            SlowConsumer.fill(scene);
+            SlowConsumer.stall(scene, 0);
+            SlowConsumer.settle(scene);
+
+            scene.step("other clients called");
+            scene.call(getProduceMethod(), produceRecord("new"))
+                    .expect(produced(RECORDS, 1), advice);
+            scene.call(getConsumeStreamMethod(), consume(RECORDS))
+                    .expect(consumed(RECORDS, "new"), advice);
+        }
+    }
+
+    @Test
+    @Order(5)
+    void endsTheThreadOfASlowConsumerThatLeaves() throws Exception {
+        try (Scene scene = Scene.start(this::service)) {
+            SlowConsumer.fill(scene);
+            List<Call<?, ?>> consumers = new ArrayList<>();
+            for (int i = 0; i < CONSUMERS; i++) {
+                consumers.add(SlowConsumer.stall(scene, 0));
+            }
+            SlowConsumer.settle(scene);
+
+            cancel(
+                    scene,
+                    consumers,
+                    "A cancelled call never becomes ready: let the on-cancel handler wake the"
+                            + " sender, too.");
+        }
+    }
+
+    @Test
+    @Order(6)
+    void endsTheThreadOfAWaitingConsumerThatLeaves() throws Exception {
+        try (Scene scene = Scene.start(this::service)) {
+            scene.fill("a");
+            List<Call<?, ?>> consumers = new ArrayList<>();
+            for (int i = 0; i < CONSUMERS; i++) {
+                consumers.add(
+                        scene.call(getConsumeStreamMethod(), consume(0))
+                                .expect(consumed(0, "a"), WAKE));
+            }
+            SlowConsumer.settle(scene);
+
+            cancel(
+                    scene,
+                    consumers,
+                    "Wait in log.await for a second at a time, and look at isCancelled() in"
+                            + " between.");
+        }
+    }
+
+    @Test
+    @Order(7)
+    void interruptsNoThreadThatReadsTheLog() throws Exception {
+        try (Scene scene = Scene.start(this::service)) {
+            scene.fill("a");
+            scene.log.holdReads(true);
+            var consumer = scene.call(getConsumeStreamMethod(), consume(0));
+            scene.within(Scene.LIMIT, () -> scene.log.heldReads() > 0);
+            scene.step("the service called log.read, and the disk was slow");
+
+            consumer.cancel();
+            scene.step("the consumer cancelled its call");
+            // A service that reads in a handler hears of the cancellation only after the read.
+            scene.within(Duration.ofSeconds(2), () -> scene.watch.cancellations.get() > 0);
+            scene.log.holdReads(false);
+            scene.within(Scene.LIMIT, () -> scene.log.heldReads() == 0);
+
+            if (scene.log.wasReadInterrupted()) {
+                throw scene.story(
+                        "The service interrupted a thread in log.read.",
+                        "An interrupt closes a FileChannel for all threads. Wake the sender without"
+                                + " one.");
+            }
+        }
+    }
+
+    private static void cancel(Scene scene, List<Call<?, ?>> consumers, String advice) {
+        consumers.forEach(Call::cancel);
+        scene.step("all %s consumers cancelled their calls".formatted(CONSUMERS));
+
+        if (!scene.within(Scene.LIMIT, () -> threadsInService(scene) < CONSUMERS)) {
+            scene.step("seconds later, their threads are still there");
+            throw scene.story("The thread of a cancelled stream does not end.", advice);
+        }
+    }
+
+    /// Counts the threads that have read the log and still run the reader's code. A thread that is
+    /// back in a pool does not count.
+    private static long threadsInService(Scene scene) {
+        return scene.log.readers().stream()
+                .filter(thread ->
+                        Stream.of(thread.getStackTrace())
+                                .anyMatch(frame ->
+                                        frame.getClassName().startsWith(scene.servicePackage)))
+                .count();
+    }
+}

@@ -1,0 +1,126 @@
+package proglog.course.grpc;
+
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Stands between gRPC and the reader's service, and sees what a client cannot. For many threads.
+final class ServerWatch implements ServerInterceptor {
+
+    /// The exceptions that left the service, of which a client learns only `UNKNOWN`.
+    final Queue<Throwable> thrown = new ConcurrentLinkedQueue<>();
+
+    /// The causes of the statuses that the service sent.
+    final Queue<Throwable> causes = new ConcurrentLinkedQueue<>();
+
+    /// How often the service has called `isReady`.
+    final AtomicLong readyChecks = new AtomicLong();
+
+    /// How many cancellations the service has been told of.
+    final AtomicInteger cancellations = new AtomicInteger();
+
+    /// While true, a status leaves only after the requests that are on their way have arrived.
+    final AtomicBoolean delaysStatus = new AtomicBoolean();
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        WatchedCall<Q, A> watched = new WatchedCall<>(call);
+        try {
+            return new WatchedListener<>(next.startCall(watched, headers), watched);
+        } catch (RuntimeException failure) {
+            watched.fail(failure);
+            return new ServerCall.Listener<>() {};
+        }
+    }
+
+    private final class WatchedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+
+        private final CompletableFuture<Boolean> allArrived = new CompletableFuture<>();
+        private final AtomicBoolean isClosed = new AtomicBoolean();
+
+        WatchedCall(ServerCall<Q, A> call) {
+            super(call);
+        }
+
+        @Override
+        public boolean isReady() {
+            readyChecks.incrementAndGet();
+            return super.isReady();
+        }
+
+        @Override
+        public void close(Status status, Metadata trailers) {
+            if (isClosed.getAndSet(true)) {
+                return;
+            }
+            if (status.getCause() != null) {
+                causes.add(status.getCause());
+            }
+            if (delaysStatus.get()) {
+                var _ =
+                        allArrived
+                                .completeOnTimeout(true, 2, TimeUnit.SECONDS)
+                                .thenRun(() -> super.close(status, trailers));
+            } else {
+                super.close(status, trailers);
+            }
+        }
+
+        void fail(RuntimeException failure) {
+            thrown.add(failure);
+            close(Status.UNKNOWN, new Metadata());
+        }
+    }
+
+    private final class WatchedListener<Q> extends SimpleForwardingServerCallListener<Q> {
+
+        private final WatchedCall<Q, ?> call;
+
+        WatchedListener(ServerCall.Listener<Q> listener, WatchedCall<Q, ?> call) {
+            super(listener);
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            run(() -> super.onMessage(message));
+        }
+
+        @Override
+        public void onHalfClose() {
+            run(super::onHalfClose);
+            call.allArrived.complete(true);
+        }
+
+        @Override
+        public void onReady() {
+            run(super::onReady);
+        }
+
+        @Override
+        public void onCancel() {
+            run(super::onCancel);
+            cancellations.incrementAndGet();
+        }
+
+        private void run(Runnable callback) {
+            try {
+                callback.run();
+            } catch (RuntimeException failure) {
+                call.fail(failure);
+            }
+        }
+    }
+}

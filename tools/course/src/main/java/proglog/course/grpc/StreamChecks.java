@@ -1,0 +1,234 @@
+package proglog.course.grpc;
+
+import static proglog.course.grpc.Messages.consume;
+import static proglog.course.grpc.Messages.consumed;
+import static proglog.course.grpc.Messages.produceRecord;
+import static proglog.course.grpc.Messages.produceValues;
+import static proglog.course.grpc.Messages.produced;
+import static proglog.v1.LogGrpc.getConsumeStreamMethod;
+import static proglog.v1.LogGrpc.getProduceStreamMethod;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.ProducerSequence;
+import proglog.v1.ConsumeRequest;
+import proglog.v1.ConsumeResponse;
+import proglog.v1.RecordBatch;
+
+/// Stage 4c: a stream of requests, and a stream of records.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+public abstract class StreamChecks extends ServiceChecks {
+
+    private static final String IN_ORDER =
+            "Append and answer each request as it arrives, in order.";
+    private static final String EACH_RECORD =
+            "Send each record from the requested offset on, once and in order.";
+    private static final String WAITS =
+            "At the end of the log, wait in log.await, and wait again when it returns false.";
+
+    @Test
+    @Order(1)
+    void answersEachRequestWhileTheStreamIsOpen() throws Exception {
+        try (Scene scene = start()) {
+            var producer = scene.open(getProduceStreamMethod()).askForAll();
+
+            producer.send(produceRecord("a")).expect(produced(0, 1), IN_ORDER);
+            producer.send(produceValues("b", "c")).expect(produced(1, 2), IN_ORDER);
+            scene.step("the producer ended its requests");
+            producer.finish().expectOk();
+
+            scene.expectStored(IN_ORDER, "a", "b", "c");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void keepsTheOrderOfRequestsInFlight() throws Exception {
+        try (Scene scene = start()) {
+            var producer = scene.open(getProduceStreamMethod()).askForAll();
+            String[] values = new String[200];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = String.valueOf(i);
+                producer.send(produceRecord(values[i]));
+            }
+            producer.finish();
+
+            for (int i = 0; i < values.length; i++) {
+                producer.expect(produced(i, 1), IN_ORDER);
+            }
+            producer.expectOk();
+            scene.expectStored(IN_ORDER, values);
+        }
+    }
+
+    @Test
+    @Order(3)
+    void endsAProduceStreamWithTheStatusOfAFailure() throws Exception {
+        for (Failure failure : Failure.all()) {
+            try (Scene scene = start()) {
+                failure.happenOn(scene, "a");
+
+                scene.open(getProduceStreamMethod())
+                        .askForAll()
+                        .send(produceRecord("a"))
+                        .expectEnd(failure.code(), TRANSLATE);
+            }
+        }
+    }
+
+    @Test
+    @Order(4)
+    void appendsNothingAfterARequestThatFailed() throws Exception {
+        try (Scene scene = start()) {
+            Failure failure = Failure.all().getFirst();
+            failure.happenOn(scene, "b");
+            scene.watch.delaysStatus.set(true);
+
+            var producer = scene.open(getProduceStreamMethod()).askForAll();
+            producer.send(produceRecord("a"))
+                    .send(produceRecord("b"))
+                    .send(produceRecord("c"))
+                    .finish();
+
+            producer.expect(produced(0, 1), IN_ORDER).expectEnd(failure.code(), TRANSLATE);
+            scene.expectStored(
+                    "Requests that were on their way still arrive after onError. Remember the"
+                            + " failure, and ignore them.",
+                    "a");
+        }
+    }
+
+    @Test
+    @Order(5)
+    void appendsThroughTheMethodThatAClusterOverrides() throws Exception {
+        try (Scene scene = start()) {
+            var producer = scene.open(getProduceStreamMethod()).askForAll();
+
+            producer.send(numbered(1)).send(numbered(2));
+
+            producer.expect(produced(0, 1), IN_ORDER).expect(produced(1, 1), IN_ORDER);
+            expectSequences(scene, new ProducerSequence(7, 1), new ProducerSequence(7, 2));
+        }
+    }
+
+    @Test
+    @Order(6)
+    void streamsTheRecordsFromAnOffsetOn() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a", "b", "c");
+
+            scene.call(getConsumeStreamMethod(), consume(1))
+                    .expect(consumed(1, "b"), EACH_RECORD)
+                    .expect(consumed(2, "c"), EACH_RECORD);
+        }
+    }
+
+    @Test
+    @Order(7)
+    void sendsBatchesToAConsumerThatAsksForThem() throws Exception {
+        String advice =
+                "If max_batch_bytes is not 0, fill the field batches, not record, and set each"
+                        + " batch's first_offset.";
+        try (Scene scene = start()) {
+            scene.fill("a", "b", "", "longer than the 8 bytes", "e");
+            List<String> expected = List.of("1=b", "2=", "3=longer than the 8 bytes", "4=e");
+
+            var consumer =
+                    scene.call(
+                            getConsumeStreamMethod(),
+                            consume(1).toBuilder().setMaxBatchBytes(8).build());
+
+            List<String> found = new ArrayList<>();
+            while (found.size() < expected.size()) {
+                List<String> records = records(consumer.next(advice));
+                found.addAll(records);
+                if (records.isEmpty()
+                        || found.size() > expected.size()
+                        || !found.equals(expected.subList(0, found.size()))) {
+                    throw scene.story(
+                            "The batches should have held the records from offset 1 on.", advice);
+                }
+            }
+        }
+    }
+
+    @Test
+    @Order(8)
+    void waitsAtTheEndForNewRecords() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a");
+            var first =
+                    scene.call(getConsumeStreamMethod(), consume(0))
+                            .expect(consumed(0, "a"), EACH_RECORD);
+            awaitWaiter(scene, first);
+            scene.step("a second consumer asked for an offset beyond the end");
+            var second = scene.call(getConsumeStreamMethod(), consume(2));
+
+            scene.fill("b", "c");
+
+            first.expect(consumed(1, "b"), WAITS).expect(consumed(2, "c"), WAITS);
+            second.expect(consumed(2, "c"), WAITS);
+        }
+    }
+
+    @Test
+    @Order(9)
+    void goesOnWaitingWhenTheLogStaysQuiet() throws Exception {
+        try (Scene scene = start()) {
+            var consumer = scene.call(getConsumeStreamMethod(), consume(0));
+            awaitWaiter(scene, consumer);
+
+            scene.log.expireWaits();
+            scene.step("nothing was appended for a long time, so log.await returned false");
+            scene.within(Duration.ofMillis(100), consumer::hasEvent);
+            scene.fill("a");
+
+            consumer.expect(consumed(0, "a"), WAITS);
+        }
+    }
+
+    @Test
+    @Order(10)
+    void endsAConsumeStreamWithTheStatusOfAFailure() throws Exception {
+        for (Failure failure : Failure.all()) {
+            try (Scene scene = start()) {
+                scene.fill("a");
+                failure.happenOn(scene, "a");
+
+                scene.call(getConsumeStreamMethod(), consume(0))
+                        .expectEnd(failure.code(), TRANSLATE);
+            }
+        }
+    }
+
+    private static void awaitWaiter(Scene scene, Call<ConsumeRequest, ConsumeResponse> consumer)
+            throws InterruptedException {
+        if (!scene.within(Scene.LIMIT, () -> scene.log.waiters() > 0 || consumer.hasEvent())) {
+            throw scene.story(
+                    "At the end of the log, no thread of the service waits in log.await.", WAITS);
+        }
+        if (consumer.hasEvent()) {
+            consumer.next(WAITS);
+            throw scene.story(
+                    "The stream sent a response although the log had no new record.", WAITS);
+        }
+    }
+
+    /// The records in the batches of `response`, each as `offset=value`.
+    private static List<String> records(ConsumeResponse response) {
+        List<String> records = new ArrayList<>();
+        for (RecordBatch batch : response.getBatchesList()) {
+            long offset = batch.getFirstOffset();
+            for (ByteString value : batch.getValuesList()) {
+                records.add(offset++ + "=" + value.toStringUtf8());
+            }
+        }
+        return records;
+    }
+}
