@@ -1,7 +1,22 @@
 /// A commit log over HTTP and JSON.
 ///
-/// Start with [LogRoutes], which uses the log but no network. Then read [HttpServer], which uses
-/// the network but no log. [Main] connects the two.
+/// ## Design
+///
+/// [LogRoutes] uses the log but no network: it passes a request to [AppendHandler] or
+/// [ReadHandler], and turns the log's failures into [StatusCodes]. [HttpServer] uses the network
+/// but no log. So each is tested without the other, and later chapters use the server for their
+/// admin port. [Main] connects the two.
+///
+/// Netty reads and writes the sockets. Each request runs on a virtual thread, so a handler may
+/// block. The server does not trust its clients: a connection has one request at a time, and sizes,
+/// times and memory are limited. Those limits are in the source folder `hardening`.
+///
+/// ## What it leaves out
+///
+/// - A request appends or reads one record. That costs a round trip for each, a third more bytes
+///   for base64, and a reader at the end has to poll. Chapter 4 has batches and streams.
+/// - A request has no producer sequence, so a client that retries may store its record twice.
+/// - The routes do not ask who the client is. Chapter 5 does.
 @NullMarked
 package proglog.http;
 
