@@ -138,6 +138,8 @@ public record Demo(
     }
 
     private void cluster(EngineKind engine) throws IOException {
+        // The engines would warn of each call to the node that is stopped on purpose.
+        System.getProperties().putIfAbsent("mylog.logging", "OFF");
         Path folder = Files.createTempDirectory("mylog");
         Storage inFolder = home -> storage.open(Files.createDirectories(home));
         var design = new LocalCluster.Design(engine, inFolder, machine, replicated);
