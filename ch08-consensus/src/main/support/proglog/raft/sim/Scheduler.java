@@ -1,5 +1,6 @@
 package proglog.raft.sim;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import proglog.raft.Message;
 import proglog.raft.OutgoingMessage;
 
 /// Virtual time: messages arrive, disks finish and timers run out when the conditions and chance
@@ -39,6 +41,8 @@ final class Scheduler {
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private final Map<String, Plan> plans = new HashMap<>();
     private final Set<String> cutOff = new HashSet<>(); // from all that are not in it
+    private final List<ClusterStep.Deliver> held = new ArrayList<>();
+    private String holding = ""; // server whose requests are held, in and out
     private String slow = ""; // server whose clock goes slow
     private long nowMillis;
     private long number;
@@ -68,6 +72,19 @@ final class Scheduler {
     void cutOff(Set<String> servers) {
         cutOff.clear();
         cutOff.addAll(servers);
+    }
+
+    /// Holds back the requests from and to `server` from now on, and those of no other.
+    void holdRequestsOf(String server) {
+        holding = server;
+    }
+
+    /// Delivers the requests for `server` that were held back.
+    void release(String server) {
+        List<ClusterStep.Deliver> late =
+                held.stream().filter(request -> request.server().equals(server)).toList();
+        held.removeIf(request -> request.server().equals(server));
+        late.forEach(this::perform);
     }
 
     /// Lets the timers of `server` run late from now on, and those of all others as they should.
@@ -111,10 +128,19 @@ final class Scheduler {
                 plan(sync.server()).syncs--;
                 yield true;
             }
+            case ClusterStep.Deliver deliver when isHeld(deliver) -> {
+                held.add(deliver);
+                yield false;
+            }
             case ClusterStep.Deliver deliver ->
                     cutOff.contains(deliver.server()) == cutOff.contains(deliver.message().from());
             default -> true;
         };
+    }
+
+    private boolean isHeld(ClusterStep.Deliver deliver) {
+        return deliver.message() instanceof Message.Request request
+                && (holding.equals(deliver.server()) || holding.equals(request.from()));
     }
 
     // A timer that was reset since runs out later.

@@ -10,12 +10,14 @@ import java.util.SplittableRandom;
 final class Simulation {
 
     private static final int STEPS = 1000;
+    private static final int CONTESTED = 6; // one of so many runs has a Rivalry as its only trouble
 
     private final SplittableRandom random;
     private final Setup setup;
     private final SimulatedCluster cluster;
     private final Scheduler scheduler;
     private final Nemesis nemesis;
+    private final Optional<Rivalry> rivalry;
     private final List<TimedStep> steps = new ArrayList<>();
     private final List<TimedStep> recovery = new ArrayList<>();
 
@@ -25,11 +27,16 @@ final class Simulation {
         this.cluster = new SimulatedCluster(setup);
         this.scheduler = new Scheduler(cluster, Conditions.random(random), random, 0, steps);
         this.nemesis = new Nemesis(random, setup, cluster, scheduler);
+        this.rivalry =
+                seed % CONTESTED == CONTESTED - 1
+                        ? Optional.of(new Rivalry(random, setup, cluster, scheduler))
+                        : Optional.empty();
     }
 
     /// Whether `trouble` strikes in the run of `seed`.
     static boolean has(Trouble trouble, long seed) {
-        return new Simulation(seed).nemesis.strikesWith(trouble);
+        Simulation simulation = new Simulation(seed);
+        return simulation.rivalry.isEmpty() && simulation.nemesis.strikesWith(trouble);
     }
 
     /// Returns what went wrong in the run of `seed`, if anything did.
@@ -56,7 +63,10 @@ final class Simulation {
         int requestMillis = 3 + random.nextInt(40); // between two requests, on average
         long nextRequest = 0;
         while (steps.size() < STEPS) {
-            nemesis.strikeAfterStepOf(scheduler.next());
+            SimulatedServer server = scheduler.next();
+            rivalry.ifPresentOrElse(
+                    contest -> contest.strikeAfterStepOf(server),
+                    () -> nemesis.strikeAfterStepOf(server));
             if (scheduler.nowMillis() >= nextRequest) {
                 nextRequest = scheduler.nowMillis() + random.nextInt(2 * requestMillis);
                 nemesis.request();
