@@ -1,4 +1,4 @@
-// caught by: LeaderTest.sendsNothingToAFollowerThatHasEverything
+// caught by: LogRepairTest.sendsNothingToAFollowerThatHasEverything
 // symptom: no client appends anything, and the network is busy all the same
 // in: Leader
 private void updateIndexes(AppendEntries.Reply reply) {

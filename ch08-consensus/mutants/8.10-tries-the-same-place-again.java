@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: two servers sent each other thousands of messages a second, and neither got on
 // in: EntryLog
 long lastPossibleMatch(long index) {

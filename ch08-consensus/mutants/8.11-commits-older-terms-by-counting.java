@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: leaders changed twice within a second, and an acknowledged record was gone
 // breaks: LEADER_COMPLETENESS, STATE_MACHINE_SAFETY
 // in: Leader

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: the leader died, and the last acknowledged record was gone
 // in: VoterSet
 long reachedByMajority(ToLongFunction<String> reached) {

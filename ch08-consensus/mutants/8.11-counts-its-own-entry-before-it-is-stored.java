@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a leader lost its power, and a record that it had acknowledged was gone
 // breaks: LEADER_COMPLETENESS, STATE_MACHINE_SAFETY
 // in: Leader

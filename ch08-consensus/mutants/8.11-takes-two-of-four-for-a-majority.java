@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: in a cluster of four, acknowledged records were gone after two servers had failed
 // in: VoterSet
 long reachedByMajority(ToLongFunction<String> reached) {

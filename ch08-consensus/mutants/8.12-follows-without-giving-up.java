@@ -1,4 +1,4 @@
-// caught by: ServerRulesTest.aCandidateFollowsTheLeaderOfItsTerm
+// caught by: ServerRulesTest.followsTheLeaderOfItsTerm
 // symptom: a server still says that it is a candidate, long after another one was elected
 // in: ServerRules
 private void followSenderOf(Message.Request request) {

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a leader that had been cut off came back, and went on as the leader of a term for which no server had voted
 // in: ServerRules
 void receive(Message message) {

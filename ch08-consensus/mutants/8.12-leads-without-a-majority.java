@@ -1,4 +1,4 @@
-// caught by: RaftTest.aLeaderThatNoServerAnswersStepsDown
+// caught by: ServerRulesTest.aLeaderThatNoServerAnswersStepsDown
 // symptom: a leader was cut off for an hour, and its clients waited for an hour
 // in: LeaderCalls
 boolean hasMajority() {

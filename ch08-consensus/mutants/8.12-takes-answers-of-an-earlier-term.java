@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a server became the leader with votes of an election that it had lost
 // breaks: ELECTION_SAFETY, LOG_MATCHING, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY
 // in: ServerRules

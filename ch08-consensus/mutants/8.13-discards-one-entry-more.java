@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersTakeSnapshots
+// caught by: SnapshotTest.everyPropertyHoldsWhenServersTakeSnapshots
 // symptom: after a snapshot, one record is missing
 // in: EntryLog
 void compact(Snapshot newer) {

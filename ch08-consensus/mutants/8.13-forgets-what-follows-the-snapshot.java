@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersTakeSnapshots
+// caught by: SnapshotTest.everyPropertyHoldsWhenServersTakeSnapshots
 // symptom: a server got a snapshot late, and lost records that it had acknowledged since
 // in: SnapshotReceiver
 private void install(InstallSnapshot request) {

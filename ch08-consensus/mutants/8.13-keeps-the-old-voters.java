@@ -1,4 +1,4 @@
-// caught by: EntryLogTest.beginsAgainBehindASnapshotThatReplacesIt
+// caught by: SnapshotTest.beginsAgainBehindASnapshotThatReplacesIt
 // symptom: a server that joined long ago asks no other server for votes
 // in: EntryLog
 void reset(Snapshot newer) {

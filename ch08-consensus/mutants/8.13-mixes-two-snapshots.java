@@ -1,4 +1,4 @@
-// caught by: SnapshotReceiverTest.ignoresAPartOfAnotherSnapshot
+// caught by: SnapshotTest.ignoresAPartOfAnotherSnapshot
 // symptom: a server asks for the same part of a snapshot again and again
 // in: SnapshotReceiver
 private boolean write(InstallSnapshot request) {

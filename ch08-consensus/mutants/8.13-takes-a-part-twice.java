@@ -1,4 +1,4 @@
-// caught by: SnapshotReceiverTest.ignoresAPartThatComesTwice
+// caught by: SnapshotTest.ignoresAPartThatComesTwiceOrTooEarly
 // symptom: a server restored a snapshot that was longer than the leader's
 // in: SnapshotReceiver
 private boolean write(InstallSnapshot request) {

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: after an election, records were gone that had been acknowledged; the new leader had the longest log
 // breaks: LEADER_COMPLETENESS, STATE_MACHINE_SAFETY
 // in: EntryLog

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: after an election, the latest acknowledged records were gone
 // in: EntryLog
 boolean isUpToDate(long lastLogIndex, long lastLogTerm) {

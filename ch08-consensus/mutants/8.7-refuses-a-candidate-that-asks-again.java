@@ -1,4 +1,4 @@
-// caught by: FollowerTest.givesTheSameVoteAgainWhenTheAnswerWasLost
+// caught by: VoteTest.givesTheSameVoteAgainWhenTheAnswerWasLost
 // symptom: on a network that loses messages, elections take a minute
 // in: Follower
 void answer(RequestVote request) {

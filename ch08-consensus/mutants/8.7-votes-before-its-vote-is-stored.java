@@ -1,5 +1,6 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a server was restarted during an election; that term had two leaders
+// breaks: ELECTION_SAFETY
 // in: Follower
 void answer(RequestVote request) {
     boolean isFree =

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: two servers took appends at the same time, each as the leader of term 5
 // breaks: ELECTION_SAFETY
 // in: Follower

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: on a bad network, a term had two leaders
 // breaks: ELECTION_SAFETY, LEADER_COMPLETENESS
 // in: Candidate

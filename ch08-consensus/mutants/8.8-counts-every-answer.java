@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a server became the leader although the others had refused it their votes
 // in: Candidate
 boolean hasWon(RequestVote.Reply reply) {

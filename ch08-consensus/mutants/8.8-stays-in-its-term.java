@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: when the leader died, no other server was ever elected
 // in: Candidate
 void startElection() {

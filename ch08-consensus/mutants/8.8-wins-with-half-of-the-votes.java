@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a cluster of four was cut into two halves, and each half had a leader
 // in: VoterSet
 boolean isMajority(Set<String> some) {

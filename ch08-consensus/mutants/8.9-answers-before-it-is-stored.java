@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: the power failed, and acknowledged records were gone
 // in: Follower
 void accept(AppendEntries request) {

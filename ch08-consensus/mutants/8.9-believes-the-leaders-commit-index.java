@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a reader saw a record on one server that no other server has
 // breaks: STATE_MACHINE_SAFETY, NO_FAILURE
 // in: Follower

@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a former leader came back, and has had other records than the rest since then
 // in: Follower
 void accept(AppendEntries request) {

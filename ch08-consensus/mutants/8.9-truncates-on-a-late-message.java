@@ -1,4 +1,4 @@
-// caught by: SimulationTest.everyPropertyHoldsWhenServersCrash
+// caught by: ServerRulesTest.everyPropertyHoldsWhenServersCrash
 // symptom: a message was late by a second, and records that two servers had acknowledged were gone
 // breaks: RECOVERY, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY, NO_FAILURE
 // in: Follower

@@ -17,8 +17,8 @@ final class ConfigurationChangeTest {
         servers.settle();
         servers.start("d", VoterSet.NONE);
 
-        assertThat(leader.addVoter("d")).isTrue();
-        assertThat(leader.log().voters().contains("d")).isFalse();
+        assertThat(leader.addVoter("d")).as("whether the change begins").isTrue();
+        assertThat(leader.log().voters().servers()).doesNotContain("d");
         servers.settle();
 
         assertThat(leader.log().voters()).isEqualTo(VoterSet.of("a", "b", "c", "d"));
@@ -30,11 +30,11 @@ final class ConfigurationChangeTest {
     void aSecondChangeWaitsUntilTheFirstIsCommitted() {
         Raft leader = servers.elect("a");
 
-        assertThat(leader.removeVoter("c")).isTrue();
-        assertThat(leader.removeVoter("b")).isFalse();
+        assertThat(leader.removeVoter("c")).as("whether the change begins").isTrue();
+        assertThat(leader.removeVoter("b")).as("whether the change begins").isFalse();
         servers.settle();
 
-        assertThat(leader.removeVoter("b")).isTrue();
+        assertThat(leader.removeVoter("b")).as("whether the change begins").isTrue();
     }
 
     @Test
@@ -45,18 +45,18 @@ final class ConfigurationChangeTest {
         leader.startTerm();
         ConfigurationChange change = new ConfigurationChange(state, leader);
 
-        assertThat(change.remove("c")).isFalse();
+        assertThat(change.remove("c")).as("whether the change begins").isFalse();
 
         leader.receive(new AppendEntries.Reply(3, "a", true, 3, 1));
         leader.receive(new AppendEntries.Reply(3, "b", true, 3, 0));
-        assertThat(change.remove("c")).isTrue();
+        assertThat(change.remove("c")).as("whether the change begins").isTrue();
     }
 
     @Test
     void aLeaderThatLosesItsVoteStepsDownWhenThatIsCommitted() {
         Raft leader = servers.elect("a");
 
-        assertThat(leader.removeVoter("a")).isTrue();
+        assertThat(leader.removeVoter("a")).as("whether the change begins").isTrue();
         assertThat(leader.role()).isEqualTo(RaftRole.LEADER);
         servers.settle();
         servers.pass(3_000);
@@ -72,7 +72,7 @@ final class ConfigurationChangeTest {
         leader.propose(command("x"));
         servers.settle();
 
-        assertThat(leader.removeVoter("c")).isTrue();
+        assertThat(leader.removeVoter("c")).as("whether the change begins").isTrue();
         servers.settle();
         leader.propose(command("y"));
         servers.settle();
@@ -86,6 +86,6 @@ final class ConfigurationChangeTest {
     void theLastVoterKeepsItsVote() {
         ConnectedServers alone = new ConnectedServers("a");
 
-        assertThat(alone.elect("a").removeVoter("a")).isFalse();
+        assertThat(alone.elect("a").removeVoter("a")).as("whether the change begins").isFalse();
     }
 }

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.raft.ServerStates.inTerm;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 
-/// A leader brings the logs of its followers in line with its own, and commits what a majority has.
+/// A leader sends its followers what they lack.
 final class LeaderTest {
 
     private static final LogEntry.Command COMMAND = new LogEntry.Command(Bytes.utf8("x"));
@@ -50,95 +49,6 @@ final class LeaderTest {
     }
 
     @Test
-    @Tag("task-8.10")
-    void goesBackToWhereAFollowersLogMatches() {
-        ServerState state = inTerm(3, 1, 1, 2, 2);
-        Leader leader = started(state);
-        leader.replicate();
-        state.takeMessages();
-
-        leader.receive(new AppendEntries.Reply(3, "a", false, 2, 1));
-        leader.replicate();
-
-        assertThat(state.takeMessages())
-                .singleElement()
-                .extracting(OutgoingMessage::message)
-                .isEqualTo(new AppendEntries(3, "b", 2, 1, state.log().from(3, 9999), 0, 3));
-    }
-
-    @Test
-    @Tag("task-8.10")
-    void neverGoesBackBehindWhatIsKnownToMatch() {
-        ServerState state = inTerm(3, 1, 1, 2, 2);
-        Leader leader = started(state);
-        leader.receive(new AppendEntries.Reply(3, "a", true, 4, 1));
-
-        leader.receive(new AppendEntries.Reply(3, "a", false, 0, 1)); // comes late
-        leader.replicate();
-
-        assertThat(state.takeMessages().getFirst().message())
-                .isEqualTo(new AppendEntries(3, "b", 4, 2, state.log().from(5, 9999), 0, 1));
-    }
-
-    @Test
-    @Tag("task-8.10")
-    void aLateAnswerLowersNothing() {
-        ServerState state = inTerm(3, 1, 1, 2, 2);
-        Leader leader = started(state);
-        leader.receive(new AppendEntries.Reply(3, "a", true, 5, 1));
-
-        leader.receive(new AppendEntries.Reply(3, "a", true, 2, 1));
-        leader.replicate();
-
-        assertThat(state.takeMessages())
-                .extracting(OutgoingMessage::to)
-                .containsExactly("c"); // a has everything
-        leader.receive(new AppendEntries.Reply(3, "b", true, 5, 0));
-        assertThat(state.commitIndex()).isEqualTo(5);
-    }
-
-    @Test
-    @Tag("task-8.10")
-    void sendsNothingToAFollowerThatHasEverything() {
-        ServerState state = inTerm(3, 1, 1);
-        Leader leader = started(state);
-        leader.replicate();
-        state.takeMessages();
-
-        leader.receive(new AppendEntries.Reply(3, "a", true, 3, 1));
-        leader.replicate();
-
-        assertThat(state.takeMessages()).isEmpty();
-    }
-
-    @Test
-    @Tag("task-8.11")
-    void commitsWhatAMajorityHasOnDisk() {
-        ServerState state = inTerm(3);
-        Leader leader = started(state);
-
-        leader.receive(new AppendEntries.Reply(3, "a", true, 1, 1));
-        assertThat(state.commitIndex()).isZero(); // its own disk has nothing yet
-
-        leader.receive(new AppendEntries.Reply(3, "b", true, 1, 0));
-        assertThat(state.commitIndex()).isEqualTo(1);
-    }
-
-    @Test
-    @Tag("task-8.11")
-    void commitsEntriesOfEarlierTermsOnlyWithOneOfItsOwn() {
-        ServerState state = inTerm(3, 1, 2);
-        Leader leader = started(state);
-        leader.receive(new AppendEntries.Reply(3, "b", true, 3, 0));
-
-        leader.receive(new AppendEntries.Reply(3, "a", true, 2, 1));
-        assertThat(state.commitIndex()).isZero(); // figure 8
-
-        leader.receive(new AppendEntries.Reply(3, "a", true, 3, 2));
-        assertThat(state.commitIndex()).isEqualTo(3);
-    }
-
-    @Test
     void sendsASnapshotInPartsInThePlaceOfDiscardedEntries() {
         ServerState state = inTerm(3, 1, 1);
         Bytes data = Bytes.wrap(new byte[RaftConfig.DEFAULT.maxMessageBytes() + 1]);
@@ -149,14 +59,14 @@ final class LeaderTest {
         leader.replicate();
         InstallSnapshot first = (InstallSnapshot) state.takeMessages().getFirst().message();
         assertThat(first.offset()).isZero();
-        assertThat(first.done()).isFalse();
+        assertThat(first.done()).as("whether the first part is the last").isFalse();
 
         int length = first.data().length();
         leader.receive(new InstallSnapshot.Reply(3, "a", 2, length, first.call()));
         leader.replicate();
         InstallSnapshot second = (InstallSnapshot) state.takeMessages().getFirst().message();
         assertThat(second.offset()).isEqualTo(length);
-        assertThat(second.done()).isTrue();
+        assertThat(second.done()).as("whether the second part is the last").isTrue();
     }
 
     private static Leader started(ServerState state) {

@@ -14,9 +14,17 @@ final class ServerStates {
 
     /// In `term`, without a vote given; its log has an entry for each of `logTerms`.
     static ServerState inTerm(long term, long... logTerms) {
-        PersistentState stored =
-                new PersistentState(
-                        term, ServerState.NOBODY, Snapshot.initial(VOTERS), entries(1, logTerms));
+        return of(term, Snapshot.initial(VOTERS), logTerms);
+    }
+
+    /// The same with a snapshot before these entries, which ends at index 5 with term 2.
+    static ServerState afterSnapshot(long term, long... logTerms) {
+        return of(term, new Snapshot(5, 2, VOTERS, Bytes.EMPTY), logTerms);
+    }
+
+    private static ServerState of(long term, Snapshot snapshot, long... logTerms) {
+        List<LogEntry> entries = entries(snapshot.lastIncludedIndex() + 1, logTerms);
+        PersistentState stored = new PersistentState(term, ServerState.NOBODY, snapshot, entries);
         RaftConfig config = RaftConfig.DEFAULT;
         return new ServerState(
                 "b",
@@ -36,25 +44,45 @@ final class ServerStates {
         return entries;
     }
 
-    /// The terms of all entries in a log.
+    /// The terms of the entries after the snapshot.
     static List<Long> terms(EntryLog log) {
         List<Long> terms = new ArrayList<>();
-        for (long index = 1; index <= log.lastIndex(); index++) {
+        for (long index = log.snapshot().lastIncludedIndex() + 1;
+                index <= log.lastIndex();
+                index++) {
             terms.add(log.termAt(index));
         }
         return terms;
     }
 
-    /// The only message that waits for the disk.
-    static Message answer(ServerState state) {
+    /// The only message that was sent. It must be for `server`, and wait for the disk.
+    static Message answerTo(String server, ServerState state) {
         List<OutgoingMessage> messages = state.takeMessagesOnceStored();
         List<OutgoingMessage> early = state.takeMessages();
         if (!early.isEmpty()) {
-            throw new AssertionError("the answer does not wait for the disk: " + early);
+            throw new AssertionError(
+                    "b answers before its disk has what the answer promises, and a crash would"
+                            + " break the promise. Use sendOnceStored for "
+                            + early);
         }
-        if (messages.size() != 1) {
-            throw new AssertionError("one answer was expected, not " + messages);
+        if (messages.size() != 1 || !messages.getFirst().to().equals(server)) {
+            throw new AssertionError(
+                    "b must send one answer, to %s, but sends %s".formatted(server, messages));
         }
         return messages.getFirst().message();
+    }
+
+    /// Runs `call` to its end, or until it reaches a blank method of `task`, as those of later
+    /// stages are in a reader's project. Returns whether it came to its end.
+    static boolean untilBlank(String task, Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (UnsupportedOperationException e) {
+            if (!String.valueOf(e.getMessage()).endsWith(" " + task)) {
+                throw e;
+            }
+            return false;
+        }
     }
 }

@@ -132,7 +132,7 @@ public final class Scenes {
         try {
             leader.receive(reply);
         } catch (UnsupportedOperationException e) {
-            if (!e.getStackTrace()[0].getMethodName().equals("advanceCommitIndex")) {
+            if (!String.valueOf(e.getMessage()).endsWith(" 8.11")) {
                 throw e;
             }
         }
