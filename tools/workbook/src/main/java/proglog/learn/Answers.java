@@ -28,9 +28,28 @@ record Answers(Course course) {
     ProjectFiles starter() {
         ProjectFiles starter = ProjectFiles.read(starterFolder().resolve("src"), "src/");
         for (Chapter chapter : course.chapters()) {
-            starter = starter.with(raft(chapter, Stage.of(chapter)));
+            List<Stage> stages = Stage.of(chapter);
+            starter = starter.with(raft(chapter, stages)).with(raftTests(chapter, stages));
         }
         return starter;
+    }
+
+    // The test of a stage of Raft is the class that has its task's tag, under the stage's name.
+    private static ProjectFiles raftTests(Chapter chapter, List<Stage> stages) {
+        String folder = ProjectFiles.TESTS + "proglog/raft/";
+        ProjectFiles all = ProjectFiles.read(chapter.folder().resolve(folder), folder);
+        ProjectFiles tests = all.named(name -> !name.matches(".*(Test|package-info).java"));
+        for (Stage stage : stages) {
+            for (String text : all.texts().values()) {
+                if (stage.task()
+                        .filter(task -> text.contains("\n@Tag(\"" + task.tag() + "\")"))
+                        .isPresent()) {
+                    String renamed = text.replaceFirst("class \\w+Test", "class " + stage.test());
+                    tests = tests.with(folder + stage.test() + ".java", renamed);
+                }
+            }
+        }
+        return tests;
     }
 
     /// The files of the chapter's Raft, with the tasks of these stages blank.
@@ -117,6 +136,9 @@ record Answers(Course course) {
 
     /// The full name of the test class of `stage`.
     String test(Stage stage) {
+        if (stage.task().isPresent()) {
+            return "proglog.raft." + stage.test();
+        }
         Path tests = starterFolder().resolve(ProjectFiles.TESTS);
         return Chapter.javaFiles(tests).stream()
                 .filter(file -> file.endsWith(stage.test() + ".java"))
