@@ -5,7 +5,11 @@ import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
@@ -15,15 +19,17 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import javax.lang.model.element.Modifier;
 
-/// Collects the methods with a body of one file. For one thread only.
+/// Collects the methods with a body of one file, and the calls in it. For one thread only.
 final class MethodFinder extends TreeScanner<Integer, Integer> {
 
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
     private final Deque<String> types = new ArrayDeque<>();
     private final List<Method> found = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
 
     MethodFinder(CompilationUnitTree unit, Trees trees) {
         this.unit = unit;
@@ -32,6 +38,28 @@ final class MethodFinder extends TreeScanner<Integer, Integer> {
 
     List<Method> found() {
         return List.copyOf(found);
+    }
+
+    List<Call> calls() {
+        return List.copyOf(calls);
+    }
+
+    @Override
+    public Integer visitMethodInvocation(MethodInvocationTree call, Integer depth) {
+        String name =
+                switch (call.getMethodSelect()) {
+                    case IdentifierTree plain -> plain.getName().toString();
+                    case MemberSelectTree member -> member.getIdentifier().toString();
+                    default -> "";
+                };
+        calls.add(new Call(name, OptionalInt.of(call.getArguments().size())));
+        return super.visitMethodInvocation(call, depth);
+    }
+
+    @Override
+    public Integer visitMemberReference(MemberReferenceTree reference, Integer depth) {
+        calls.add(new Call(reference.getName().toString(), OptionalInt.empty()));
+        return super.visitMemberReference(reference, depth);
     }
 
     @Override

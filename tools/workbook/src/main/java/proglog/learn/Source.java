@@ -27,6 +27,7 @@ record Source(
         String text,
         String packageName,
         List<Method> methods,
+        List<Call> calls,
         List<CompileError> errors) {
 
     static Source parse(String name, String text) {
@@ -46,7 +47,8 @@ record Source(
             MethodFinder finder = new MethodFinder(unit, Trees.instance(parser));
             finder.scan(unit, 0);
             String declared = Objects.toString(unit.getPackageName(), "");
-            return new Source(name, text, declared, finder.found(), errors(name, said));
+            return new Source(
+                    name, text, declared, finder.found(), finder.calls(), errors(name, said));
         } catch (IOException e) {
             throw new StuckException("cannot read %s: %s".formatted(name, e), e);
         }
@@ -82,9 +84,14 @@ record Source(
     boolean isNeedless(Method method) {
         return method.isPrivate()
                 && Blank.isIn(body(method))
-                && methods.stream()
-                        .filter(other -> !other.equals(method))
-                        .noneMatch(other -> method.isCalledIn(body(other)));
+                && calls.stream().noneMatch(call -> needs(call, method));
+    }
+
+    // If a written overload fits as well, the call is taken to mean that one. Should it not, the
+    // task's tests meet the blank method, and say so.
+    private boolean needs(Call call, Method blank) {
+        return call.mayMean(blank)
+                && methods.stream().filter(call::mayMean).allMatch(one -> Blank.isIn(body(one)));
     }
 
     /// The methods that are tasks.

@@ -64,4 +64,27 @@ final class BodyInserterTest {
         assertThat(own.isNeedless(own.tasks().getLast())).isTrue();
         assertThat(other.isNeedless(other.tasks().getLast())).isFalse();
     }
+
+    @Test
+    void aCallOfAnOverloadDoesNotNeedTheBlankMethod() {
+        String overload = "private int add(int a) { return 2 * a; }";
+
+        assertThat(isAddNeedless("{ return add(a); }" + overload)).isTrue();
+        assertThat(isAddNeedless("{ return apply(this::add, a); }" + overload)).isTrue();
+        assertThat(isAddNeedless("{ return this.add(a, a); }" + overload)).isFalse();
+        assertThat(isAddNeedless("{ return apply(this::add, a); }")).isFalse();
+    }
+
+    @Test
+    void aCommentCallsNothing() {
+        assertThat(isAddNeedless("{ return 2 * a; /* add(a, a) */ }")).isTrue();
+    }
+
+    private static boolean isAddNeedless(String bodyOfTwice) {
+        Source blank = Source.parse("Calc.java", Blank.starter(REFERENCE));
+        Source own =
+                Source.parse(
+                        "Calc.java", blank.with(Map.of(blank.tasks().getFirst(), bodyOfTwice)));
+        return own.isNeedless(own.tasks().getLast());
+    }
 }
