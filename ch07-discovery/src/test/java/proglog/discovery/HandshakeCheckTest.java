@@ -35,6 +35,11 @@ final class HandshakeCheckTest {
     }
 
     @Test
+    void doesNotTakeAnotherStartAtItsAddressForItself() {
+        assertThat(judge("ours", "a", "a:1", "run-2")).isEqualTo(new Verdict.Welcome());
+    }
+
+    @Test
     void refusesANodeWithThisNodesName() {
         assertThat(judge("ours", "a", "x:1", "run-x"))
                 .isEqualTo(new Verdict.Refused("the name a of x:1 is taken by a:1"));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Members in processes that a test kills and stops.
 @Tag("cluster")
+@Tag("contract")
 final class ProcessClusterTest {
 
     private final Path folder;

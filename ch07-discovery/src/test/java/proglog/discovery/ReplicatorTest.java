@@ -2,8 +2,11 @@ package proglog.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -12,11 +15,17 @@ import proglog.Background;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.InMemoryLog;
+import proglog.LogUnavailableException;
 import proglog.LoggedLines;
 
 /// Copying the logs of members that join.
 @Tag("task-7.4")
 final class ReplicatorTest {
+
+    // Less than `./learn check` gives a test, so that the failure says what did not happen.
+    private static final Duration PATIENCE = Duration.ofSeconds(25);
+    private static final Set<Thread.State> WAITING =
+            Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
 
     private final ListedMembership membership = new ListedMembership("a");
     private final CommitLog ours = new InMemoryLog();
@@ -92,30 +101,32 @@ final class ReplicatorTest {
     @Test
     void endingItWaitsUntilItHasEnded() {
         Thread leaving = Thread.currentThread();
-        closing = () -> Background.until(() -> leaving.getState() == Thread.State.WAITING);
+        closing = () -> Background.until(() -> WAITING.contains(leaving.getState()));
         membership.joined("b");
         theirs.append(Bytes.utf8("one"));
         awaitCopies("one");
 
         membership.left("b");
 
-        assertThat(opened).hasValue(0);
+        assertThat(opened).as("open logs when stop returns").hasValue(0);
     }
 
     @Test
     void survivesALogThatFails() {
         CommitLog broken = theirs;
         membership.joined("b");
-        Background.until(() -> opened.get() == 1);
+        await("the log of a member that joins should be opened", () -> opened.get() == 1);
         broken.close();
-        Background.until(() -> opened.get() == 0);
+        await("a log that has failed should be closed", () -> opened.get() == 0);
 
         theirs = new InMemoryLog();
         theirs.append(Bytes.utf8("two"));
-        Background.until(() -> {
-            membership.joined("b");
-            return ours.offsets().next() > 0;
-        });
+        await(
+                "joining again should replace a thread that has ended",
+                () -> {
+                    membership.joined("b");
+                    return ours.offsets().next() > 0;
+                });
 
         assertThat(values(ours)).containsExactly("two");
     }
@@ -124,11 +135,11 @@ final class ReplicatorTest {
     void logsWhyItStopped() {
         try (LoggedLines logged = LoggedLines.of(Copies.class.getName())) {
             membership.joined("b");
-            Background.until(() -> opened.get() == 1);
+            await("the log of a member that joins should be opened", () -> opened.get() == 1);
 
             theirs.close();
 
-            Background.until(() -> logged.lines().size() == 2);
+            await("the start and the failure should be logged", () -> logged.lines().size() >= 2);
             assertThat(logged.lines())
                     .containsExactly(
                             "INFO copying the log of b",
@@ -136,15 +147,70 @@ final class ReplicatorTest {
         }
     }
 
+    @Test
+    void copiesNoMoreThanTheLimitOfAllMembersTogether() {
+        ListedMembership members = new ListedMembership("a");
+        List.of("one", "two", "three").forEach(value -> theirs.append(Bytes.utf8(value)));
+        AtomicInteger closed = new AtomicInteger();
+        closing = closed::incrementAndGet;
+
+        try (Replicator limited = Replicator.start(members, ours, _ -> open(), 2)) {
+            members.joined("b");
+            members.joined("c");
+            await(
+                    "at the limit, each thread should close its log and end",
+                    () -> closed.get() == 2 || ours.offsets().next() > 2);
+        }
+
+        assertThat(values(ours)).as("the copies, with a limit of 2").hasSize(2);
+    }
+
+    @Test
+    void aFailureThatStoppingCausesIsNoWarning() {
+        ListedMembership members = new ListedMembership("a");
+        Replicator.start(members, ours, _ -> failWhenInterrupted(), Long.MAX_VALUE);
+        try (LoggedLines logged = LoggedLines.of(Copies.class.getName())) {
+            members.joined("b");
+
+            Thread leaving = Thread.ofPlatform().daemon().start(() -> members.left("b"));
+
+            await(
+                    "stop should interrupt the thread, and wait for it without holding the lock",
+                    () -> !leaving.isAlive());
+            assertThat(logged.lines()).noneMatch(line -> line.startsWith("WARN"));
+        }
+    }
+
+    // As a call to another node does.
+    private static CommitLog failWhenInterrupted() {
+        Background.until(() -> Thread.currentThread().isInterrupted());
+        throw new LogUnavailableException("the call was cancelled");
+    }
+
+    private static void await(String expectation, BooleanSupplier condition) {
+        long start = System.nanoTime();
+        Background.until(() -> {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            if (System.nanoTime() - start > PATIENCE.toNanos()) {
+                throw new AssertionError(expectation);
+            }
+            return false;
+        });
+    }
+
     // The copied log is closed, and no more records arrive.
     private void assertEnded() {
-        assertThat(opened).hasValue(0);
+        assertThat(opened).as("open logs after the member has gone").hasValue(0);
         theirs.append(Bytes.utf8("two"));
         assertThat(values(ours)).containsExactly("one");
     }
 
     private void awaitCopies(String... copies) {
-        Background.until(() -> ours.offsets().next() == copies.length);
+        await(
+                "the local log should get the copies " + List.of(copies),
+                () -> ours.offsets().next() >= copies.length);
         assertThat(values(ours)).containsExactly(copies);
     }
 

@@ -82,6 +82,22 @@ final class SeedAddressesTest {
                                 .toList());
     }
 
+    @Test
+    void areTheNewestWhenTheNameHasThemAgain() {
+        zone = List.of("10.0.0.1", "10.0.0.2");
+        places.look();
+        zone = List.of("10.0.0.1");
+
+        assertThat(places.look()).endsWith("nodes/10.0.0.2:8401", "nodes/10.0.0.1:8401");
+    }
+
+    @Test
+    void areAllOfTheLastAnswerHoweverLongItIs() {
+        zone = IntStream.range(0, 100).mapToObj("10.0.1.%s"::formatted).toList();
+
+        assertThat(places.look()).hasSize(1 + zone.size());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"", "host", ":1", "host:", "host:x", "host:70000", "::1:8401", "dns:///x"})
