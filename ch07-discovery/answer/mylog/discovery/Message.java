@@ -10,10 +10,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import mylog.discovery.Member.State;
 
 /// A step of a probe, with the sender's view. It names both ends, so a helper remembers nothing.
-record Message(Kind kind, InetSocketAddress prober, InetSocketAddress target, List<Member> view) {
+record Message(Kind kind, Member prober, Member target, List<Member> view) {
 
     enum Kind {
         PING,
@@ -25,11 +26,10 @@ record Message(Kind kind, InetSocketAddress prober, InetSocketAddress target, Li
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
             out.writeUTF(kind.name());
-            write(out, prober);
-            write(out, target);
-            for (Member member : view) {
+            for (Member member : Stream.concat(Stream.of(prober, target), view.stream()).toList()) {
                 out.writeUTF(member.name());
-                write(out, member.address());
+                out.writeUTF(member.address().getAddress().getHostAddress());
+                out.writeInt(member.address().getPort());
                 out.writeUTF(member.tag());
                 out.writeInt(member.incarnation());
                 out.writeUTF(member.state().name());
@@ -43,9 +43,9 @@ record Message(Kind kind, InetSocketAddress prober, InetSocketAddress target, Li
     static Message decode(byte[] bytes) {
         try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             Kind kind = Kind.valueOf(in.readUTF());
-            var message = new Message(kind, address(in), address(in), new ArrayList<>());
+            var message = new Message(kind, read(in), read(in), new ArrayList<>());
             while (in.available() > 0) {
-                message.view.add(member(in));
+                message.view.add(read(in));
             }
             return message;
         } catch (IOException e) {
@@ -53,18 +53,9 @@ record Message(Kind kind, InetSocketAddress prober, InetSocketAddress target, Li
         }
     }
 
-    private static Member member(DataInputStream in) throws IOException {
-        return new Member(
-                in.readUTF(), address(in), in.readUTF(), in.readInt(), State.valueOf(in.readUTF()));
-    }
-
-    private static void write(DataOutputStream out, InetSocketAddress address) throws IOException {
-        out.write(address.getAddress().getAddress());
-        out.writeShort(address.getPort());
-    }
-
-    private static InetSocketAddress address(DataInputStream in) throws IOException {
-        InetAddress ipv4 = InetAddress.getByAddress(in.readNBytes(4));
-        return new InetSocketAddress(ipv4, in.readUnsignedShort());
+    private static Member read(DataInputStream in) throws IOException {
+        String name = in.readUTF();
+        var address = new InetSocketAddress(InetAddress.ofLiteral(in.readUTF()), in.readInt());
+        return new Member(name, address, in.readUTF(), in.readInt(), State.valueOf(in.readUTF()));
     }
 }

@@ -1,8 +1,5 @@
 package mylog.discovery;
 
-import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
-
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import mylog.discovery.Member.State;
 import mylog.discovery.Message.Kind;
 import proglog.course.GossipProtocol;
@@ -21,11 +19,11 @@ public final class Swim implements GossipProtocol {
     private static final int ACK_TICKS = 5;
     private static final int HELPERS = 3;
 
-    private final InetSocketAddress address;
+    private final Member self;
     private final List<InetSocketAddress> seeds;
     private final RandomGenerator random;
     private final View view;
-    private final List<Member> unanswered = new ArrayList<>(); // this period's target, or empty
+    private List<Member> unanswered = List.of(); // this period's target, until its ack comes
     private long now;
 
     public Swim(
@@ -34,10 +32,10 @@ public final class Swim implements GossipProtocol {
             List<InetSocketAddress> seeds,
             String tag,
             RandomGenerator random) {
-        this.address = address;
+        this.self = new Member(name, address, tag, 0, State.ALIVE);
         this.seeds = List.copyOf(seeds);
         this.random = random;
-        this.view = new View(new Member(name, address, tag, 0, State.ALIVE));
+        this.view = new View(self);
     }
 
     @Override
@@ -45,72 +43,64 @@ public final class Swim implements GossipProtocol {
         view.tick();
         return switch ((int) (now++ % PERIOD_TICKS)) {
             case 0 -> probe();
-            case ACK_TICKS -> probeIndirectly();
+            case ACK_TICKS -> unanswered.isEmpty() ? List.of() : askHelpers(unanswered.getFirst());
             default -> List.of();
         };
     }
 
     private List<Packet> probe() {
         unanswered.forEach(silent -> view.merge(silent.as(State.SUSPECT)));
-        unanswered.clear();
-        unanswered.addAll(pick(1, peers()));
-        List<InetSocketAddress> targets = new ArrayList<>(pick(1, silentAddresses()));
-        unanswered.forEach(target -> targets.add(target.address()));
-        return targets.stream().map(to -> packet(to, Kind.PING, address, to)).toList();
+        unanswered = pick(1, except(self, view.living()));
+        List<Packet> pings = new ArrayList<>();
+        unanswered.forEach(target -> pings.add(packet(target.address(), Kind.PING, self, target)));
+        pick(1, silentAddresses()).forEach(to -> pings.add(packet(to, Kind.PING, self, self)));
+        return pings;
     }
 
     // A seed may start late, and a dead member may only have been cut off.
     private List<InetSocketAddress> silentAddresses() {
         List<InetSocketAddress> silent = new ArrayList<>(seeds);
         view.in(State.DEAD).forEach(dead -> silent.add(dead.address()));
-        silent.removeAll(living().stream().map(Member::address).toList());
+        silent.removeAll(view.living().stream().map(Member::address).toList());
         return silent;
     }
 
-    private List<Packet> probeIndirectly() {
-        List<Packet> requests = new ArrayList<>();
-        for (Member target : unanswered) {
-            List<Member> others = peers().stream().filter(peer -> !peer.equals(target)).toList();
-            for (Member by : pick(HELPERS, others)) {
-                requests.add(packet(by.address(), Kind.PING_REQUEST, address, target.address()));
-            }
-        }
-        return requests;
+    private List<Packet> askHelpers(Member target) {
+        return pick(HELPERS, except(target, except(self, view.living()))).stream()
+                .map(helper -> packet(helper.address(), Kind.PING_REQUEST, self, target))
+                .toList();
     }
 
     @Override
     public List<Packet> receive(InetSocketAddress from, byte[] bytes) {
         Message message = Message.decode(bytes);
         message.view().forEach(view::merge);
-        InetSocketAddress prober = message.prober();
-        InetSocketAddress target = message.target();
+        Member prober = message.prober();
+        Member target = message.target();
         return switch (message.kind()) {
-            case PING -> List.of(packet(from, Kind.ACK, prober, target));
-            case PING_REQUEST -> List.of(packet(target, Kind.PING, prober, target));
+            case PING -> List.of(packet(from, Kind.ACK, prober, self));
+            case PING_REQUEST -> List.of(packet(target.address(), Kind.PING, prober, target));
             case ACK -> {
-                unanswered.removeIf(member -> member.address().equals(target));
-                boolean isMine = prober.equals(address);
-                yield isMine ? List.of() : List.of(packet(prober, Kind.ACK, prober, target));
+                unanswered = except(target, unanswered);
+                InetSocketAddress to = prober.address(); // a helper passes the ack on
+                boolean isMine = to.equals(self.address());
+                yield isMine ? List.of() : List.of(packet(to, Kind.ACK, prober, target));
             }
         };
     }
 
     @Override
     public Map<String, String> members() {
-        return living().stream().collect(toMap(Member::name, Member::tag));
+        return view.living().stream().collect(Collectors.toMap(Member::name, Member::tag));
     }
 
     @Override
     public Set<String> suspects() {
-        return view.in(State.SUSPECT).stream().map(Member::name).collect(toSet());
+        return view.in(State.SUSPECT).stream().map(Member::name).collect(Collectors.toSet());
     }
 
-    private List<Member> living() {
-        return view.in(State.ALIVE, State.SUSPECT);
-    }
-
-    private List<Member> peers() {
-        return living().stream().filter(member -> !member.address().equals(address)).toList();
+    private static List<Member> except(Member one, List<Member> members) {
+        return members.stream().filter(member -> !member.name().equals(one.name())).toList();
     }
 
     private <T> List<T> pick(int most, List<T> candidates) {
@@ -119,8 +109,7 @@ public final class Swim implements GossipProtocol {
         return shuffled.stream().limit(most).toList();
     }
 
-    private Packet packet(
-            InetSocketAddress to, Kind kind, InetSocketAddress prober, InetSocketAddress target) {
+    private Packet packet(InetSocketAddress to, Kind kind, Member prober, Member target) {
         return new Packet(to, new Message(kind, prober, target, view.in(State.values())).encode());
     }
 }

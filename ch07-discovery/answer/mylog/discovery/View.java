@@ -47,6 +47,10 @@ final class View {
         }
     }
 
+    List<Member> living() {
+        return in(State.ALIVE, State.SUSPECT);
+    }
+
     List<Member> in(State... states) {
         return byName.values().stream().filter(m -> List.of(states).contains(m.state())).toList();
     }

@@ -1,7 +1,9 @@
 package proglog.course;
 
 import java.io.Closeable;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 
 /// A [GossipProtocol] that runs on a UDP socket. For many threads.
@@ -16,4 +18,12 @@ public interface GossipNode extends Closeable {
     /// Stops the node and frees its port. Closing twice is harmless.
     @Override
     void close();
+
+    /// The method that starts a node.
+    interface Factory {
+
+        /// Binds `udpPort` on 127.0.0.1, or any free port for 0, and returns the running node.
+        GossipNode start(String name, int udpPort, List<InetSocketAddress> seeds, String tag)
+                throws IOException;
+    }
 }

@@ -1,0 +1,50 @@
+package mylog.discovery;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A heartbeat: who sends it, and which other members the sender lists.
+record Message(Member sender, List<Member> view) {
+
+    byte[] encode() {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(bytes)) {
+            for (Member member : Stream.concat(Stream.of(sender), view.stream()).toList()) {
+                out.writeUTF(member.name());
+                out.writeUTF(member.address().getAddress().getHostAddress());
+                out.writeInt(member.address().getPort());
+                out.writeUTF(member.tag());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    static Message decode(byte[] bytes) {
+        try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            var message = new Message(read(in), new ArrayList<>());
+            while (in.available() > 0) {
+                message.view.add(read(in));
+            }
+            return message;
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the bytes are not a message", e);
+        }
+    }
+
+    private static Member read(DataInputStream in) throws IOException {
+        String name = in.readUTF();
+        var address = new InetSocketAddress(InetAddress.ofLiteral(in.readUTF()), in.readInt());
+        return new Member(name, address, in.readUTF());
+    }
+}

@@ -1,0 +1,38 @@
+package mylog.discovery;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import proglog.course.GossipNode;
+
+/// Runs a [Swim] on a UDP socket, with a tick every 20 ms (stage 7e). For many threads.
+public final class Gossip implements GossipNode {
+
+    /// Binds `udpPort` on 127.0.0.1, starts a thread that serves the socket, and returns.
+    ///
+    /// @param udpPort 0 for any free port
+    /// @throws IOException if the port is taken
+    public static Gossip start(String name, int udpPort, List<InetSocketAddress> seeds, String tag)
+            throws IOException {
+        throw new UnsupportedOperationException("stage 7e");
+    }
+
+    /// The address and the port that the socket has got.
+    @Override
+    public InetSocketAddress address() {
+        throw new UnsupportedOperationException("stage 7e");
+    }
+
+    /// A copy of the living members' tags by name, this node included.
+    @Override
+    public Map<String, String> members() {
+        throw new UnsupportedOperationException("stage 7e");
+    }
+
+    /// Closes the socket and ends the thread. The others notice that as they notice a crash.
+    @Override
+    public void close() {
+        throw new UnsupportedOperationException("stage 7e");
+    }
+}

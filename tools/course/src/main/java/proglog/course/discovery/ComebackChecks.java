@@ -1,0 +1,91 @@
+package proglog.course.discovery;
+
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/// Stage 7d: a member that was taken for dead, or was started again, comes back.
+public abstract class ComebackChecks extends SimulatedChecks {
+
+    private static final String OUTBID =
+            "A restarted node begins at incarnation 0, and the others remember its last life. Does"
+                + " it hear what they say of it, and answer with a higher incarnation than that,"
+                + " also if only the tag or the address is wrong?";
+    private static final String PING_THE_DEAD =
+            "Nodes that take each other for dead send each other nothing, unless they ping the dead"
+                    + " now and then. And a higher incarnation must override a death.";
+
+    @Test
+    @Order(1)
+    void aMemberComesBackAfterALongPause() {
+        withFiveMembers(run -> {
+            run.pause("c");
+            run.run(2 * Scenario.PATIENCE);
+            run.resume("c");
+            run.settle(
+                    "Does c hear that it is taken for dead, and refute that? A higher incarnation"
+                            + " must override a death.");
+        });
+    }
+
+    @Test
+    @Order(2)
+    void aMemberRestartsAfterItsDeathWasNoticed() {
+        withFiveMembers(run -> {
+            for (int life = 2; life <= 3; life++) {
+                run.kill("c");
+                run.run(Scenario.PATIENCE);
+                run.start("c", "life " + life, "a");
+                run.settle(OUTBID);
+            }
+        });
+    }
+
+    @Test
+    @Order(3)
+    void aMemberRestartsBeforeItsDeathIsNoticed() {
+        withFiveMembers(run -> {
+            for (String tag : List.of("second life", "third life")) {
+                run.kill("c");
+                run.start("c", tag, "a");
+                run.settle(OUTBID);
+            }
+        });
+    }
+
+    @Test
+    @Order(4)
+    void aMemberRestartsAtAnotherAddress() {
+        withFiveMembers(run -> {
+            run.network.tell("c crashes, and gets another address");
+            run.network.kill("c");
+            run.network.move("c");
+            run.start("c", "tag of c", "a");
+            run.settle(OUTBID);
+            run.trustTheLiving(Scenario.PATIENCE, "Do the others still probe c's old address?");
+        });
+    }
+
+    @Test
+    @Order(5)
+    void theFirstNodeRestartsWithoutASeed() {
+        withFiveMembers(run -> {
+            run.kill("a");
+            run.run(2 * Scenario.PATIENCE);
+            run.start("a", "second life");
+            run.settle(PING_THE_DEAD);
+        });
+    }
+
+    @Test
+    @Order(6)
+    void bothSidesOfAPartitionFindEachOtherAgain() {
+        withFiveMembers(run -> {
+            run.kill("a"); // so that no seed can bring the two sides together
+            run.cut(List.of("b", "c"), List.of("d", "e"));
+            run.run(2 * Scenario.PATIENCE);
+            run.heal();
+            run.settle(PING_THE_DEAD);
+        });
+    }
+}

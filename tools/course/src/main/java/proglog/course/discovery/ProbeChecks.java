@@ -1,0 +1,86 @@
+package proglog.course.discovery;
+
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import proglog.course.Story;
+
+/// Stage 7b: one bad link is no death, and a node's traffic does not grow with the cluster.
+public abstract class ProbeChecks extends SimulatedChecks {
+
+    private static final String ASK_OTHERS =
+            "The other nodes reach both ends of that link. Before a node gives up on a member, does"
+                    + " it ask them to probe it, and does the ack find its way back in time?";
+    private static final int SMALL = 5;
+    private static final int LARGE = 20;
+
+    @Test
+    @Order(1)
+    void aSlowLinkIsNoDeath() {
+        withFiveMembers(run -> {
+            run.slow("b", "c");
+            run.trustTheLiving(Scenario.PATIENCE, ASK_OTHERS);
+        });
+    }
+
+    @Test
+    @Order(2)
+    void aCutLinkIsNoDeath() {
+        withFiveMembers(run -> {
+            run.cut(List.of("b"), List.of("c"));
+            run.trustTheLiving(Scenario.PATIENCE, ASK_OTHERS);
+        });
+    }
+
+    @Test
+    @Order(3)
+    void aLinkThatIsCutInOneDirectionIsNoDeath() {
+        withFiveMembers(run -> {
+            run.network.tell("packets from d to a are lost from now on; those from a to d arrive");
+            run.network.delay("d", "a", SimulatedNetwork.CUT);
+            run.trustTheLiving(Scenario.PATIENCE, ASK_OTHERS);
+        });
+    }
+
+    @Test
+    @Order(4)
+    void aNodeSendsNoMoreInALargeCluster() {
+        long small = packetsOfANode(SMALL);
+        long large = packetsOfANode(LARGE);
+        if (large > 2 * small || large > Scenario.PATIENCE) {
+            throw new Story(
+                    "A node sends too many packets while nothing happens.",
+                    List.of(traffic(SMALL, small), traffic(LARGE, large)),
+                    "The larger cluster may cost a node twice as much, and one packet a tick, at"
+                            + " most. Probe one member in each period, not all of them.");
+        }
+    }
+
+    @Test
+    @Order(5)
+    void newsOfADeathReachesALargeCluster() {
+        Scenario run = new Scenario(protocol(), 1);
+        run.form(LARGE);
+        run.kill("k");
+        run.keepTheLiving(
+                Scenario.PATIENCE, "An ack counts for the probe of that member, and for no other.");
+        run.requireSettled(
+                "Does a helper wait for the ack of k before it answers? Only a few nodes probe k"
+                        + " themselves: do the others hear of its death, and does that news win"
+                        + " against older news that it is alive?");
+    }
+
+    private long packetsOfANode(int size) {
+        Scenario run = new Scenario(protocol(), 1);
+        run.form(size);
+        run.run(Scenario.PATIENCE); // the news of the joins may still cost packets
+        int before = run.network.sent();
+        run.run(Scenario.PATIENCE);
+        return Math.ceilDiv(run.network.sent() - before, size);
+    }
+
+    private static String traffic(int size, long packets) {
+        return "among %s members, a node sends %s packets in %s ticks, on average"
+                .formatted(size, packets, Scenario.PATIENCE);
+    }
+}

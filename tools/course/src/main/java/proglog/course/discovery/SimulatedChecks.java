@@ -1,0 +1,32 @@
+package proglog.course.discovery;
+
+import java.util.function.Consumer;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.course.GossipProtocol;
+
+/// What the checks of the stages 7a to 7d share: each runs with several random seeds.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+public abstract class SimulatedChecks {
+
+    private static final int SEEDS = 5;
+
+    SimulatedChecks() {}
+
+    /// The constructor of the reader's class.
+    protected abstract GossipProtocol.Factory protocol();
+
+    final void inEachRun(Consumer<Scenario> script) {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            script.accept(new Scenario(protocol(), seed));
+        }
+    }
+
+    /// The script begins when the nodes a to e know each other.
+    final void withFiveMembers(Consumer<Scenario> script) {
+        inEachRun(run -> {
+            run.form(5);
+            script.accept(run);
+        });
+    }
+}

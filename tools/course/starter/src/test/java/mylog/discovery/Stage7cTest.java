@@ -1,0 +1,13 @@
+package mylog.discovery;
+
+import proglog.course.GossipProtocol;
+import proglog.course.discovery.SuspicionChecks;
+
+/// Stage 7c: suspect, and refute.
+final class Stage7cTest extends SuspicionChecks {
+
+    @Override
+    protected GossipProtocol.Factory protocol() {
+        return Swim::new;
+    }
+}

@@ -1,0 +1,13 @@
+package mylog.discovery;
+
+import proglog.course.GossipNode;
+import proglog.course.discovery.UdpChecks;
+
+/// Stage 7e: gossip over UDP.
+final class Stage7eTest extends UdpChecks {
+
+    @Override
+    protected GossipNode.Factory node() {
+        return Gossip::start;
+    }
+}
