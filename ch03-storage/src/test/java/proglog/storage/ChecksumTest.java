@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-3.1")
 final class ChecksumTest {
 
-    private static final String SECTION = "see README.md, Task 3.1";
+    private static final String SECTION = "see TASKS.md, Task 3.1";
     private static final long LOG_ID = 0x0123456789ABCDEFL;
 
     private final byte[] frame = RawFrame.of(LOG_ID, 7, "hello").encode();

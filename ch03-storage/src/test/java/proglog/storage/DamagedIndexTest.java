@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("task-3.5")
 final class DamagedIndexTest {
 
-    private static final String SECTION = "see README.md, Task 3.5";
+    private static final String SECTION = "see TASKS.md, Task 3.5";
     private static final long[] BASES = {0, 3, 6}; // the last one is active
     private static final SegmentedLogConfig CONFIG =
             SegmentedLogConfig.defaults().withSegments(100_000, 3 * Index.ENTRY_BYTES);

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -22,7 +22,12 @@ import proglog.ProducerSequence;
 import proglog.storage.FaultyDisk.Operation;
 
 /// Appends on a disk that fails.
+@Tag("contract")
 final class FailingDiskTest {
+
+    private static final String AFTER_A_FAILED_SYNC =
+            "after a failed sync the log refuses writes, if it syncs with state.sync; see TASKS.md,"
+                    + " Task 3.6";
 
     private final FaultyDisk disk = new FaultyDisk();
     private final Path directory;
@@ -34,6 +39,7 @@ final class FailingDiskTest {
     }
 
     @Test
+    @Tag("task-3.6")
     void refusesWritesAfterAFailedSync() {
         AtomicInteger asked = new AtomicInteger();
         try (SegmentedLog log = open()) {
@@ -43,16 +49,17 @@ final class FailingDiskTest {
                     throw new IOException("Input/output error");
                 }
                 if (operation == Operation.WRITE && path.toString().endsWith(".store")) {
-                    assertThat(asked).as("no operation after the failure").hasValue(0);
+                    assertThat(asked).as(AFTER_A_FAILED_SYNC).hasValue(0);
                 }
             });
 
-            assertThatThrownBy(() -> LogFixture.append(log, "unknown"))
+            assertThatThrownBy(
+                            () -> LogFixture.append(log, "unknown"), "an append whose sync fails")
                     .isInstanceOf(OutcomeUnknownException.class)
                     .hasMessage("written, but the sync failed")
                     .hasRootCauseMessage("Input/output error");
             for (int i = 0; i < 3; i++) {
-                assertThatThrownBy(() -> LogFixture.append(log, "refused"))
+                assertThatThrownBy(() -> LogFixture.append(log, "refused"), AFTER_A_FAILED_SYNC)
                         .isInstanceOf(LogUnavailableException.class)
                         .hasMessageContaining("closed for writing")
                         .hasMessageContaining("a sync failed (Input/output error)");
@@ -71,19 +78,19 @@ final class FailingDiskTest {
     }
 
     @Test
+    @Tag("task-3.6")
     void failsTheWholeGroupWhenItsSyncFails() throws Exception {
-        CountDownLatch syncing = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
         try (SegmentedLog log = open()) {
-            blockFirstSync(syncing, goOn, true);
-            try (var first = Background.start(() -> log.append(Bytes.utf8("a")))) {
-                syncing.await();
+            HeldSync sync = HeldSync.on(disk);
+            try (var first = sync.enter(() -> log.append(Bytes.utf8("a")))) {
                 var second = Background.start(() -> log.append(Bytes.utf8("b")));
                 second.awaitBlocked();
-                goOn.countDown();
+                sync.fail();
 
                 assertThat(first.failure()).isInstanceOf(OutcomeUnknownException.class);
-                assertThat(second.failure()).isInstanceOf(LogUnavailableException.class);
+                assertThat(second.failure())
+                        .as(AFTER_A_FAILED_SYNC)
+                        .isInstanceOf(LogUnavailableException.class);
             }
         }
     }
@@ -113,6 +120,7 @@ final class FailingDiskTest {
     }
 
     @Test
+    @Tag("task-3.4")
     void rollsAgainWhenTheDiskWasFull() {
         SegmentedLogConfig config = SegmentedLogConfig.defaults().withSegments(1, 120);
         try (SegmentedLog log = open(config)) {
@@ -132,6 +140,7 @@ final class FailingDiskTest {
     }
 
     @Test
+    @Tag("task-3.4")
     void appendsToTheOldSegmentAfterAFailedRoll() throws IOException {
         SegmentedLogConfig config = SegmentedLogConfig.defaults().withSegments(100_000, 36);
         Batch large = Batch.of(Bytes.wrap(new byte[5000])); // needs up to three frames
@@ -150,6 +159,11 @@ final class FailingDiskTest {
                     .isInstanceOf(LogUnavailableException.class)
                     .hasMessage("nothing was appended: Too many open files");
 
+            assertThat(next)
+                    .as(
+                            "the file of a failed roll is deleted: set `unfinished`; see TASKS.md,"
+                                    + " Task 3.4")
+                    .doesNotExist();
             LogFixture.append(log, "b");
 
             LogFixture.copy(directory, copy);
@@ -186,12 +200,9 @@ final class FailingDiskTest {
 
     @Test
     void removesAnIncompleteWrite() throws Exception {
-        CountDownLatch syncing = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
         try (SegmentedLog log = open()) {
-            blockFirstSync(syncing, goOn, false);
-            try (var first = Background.start(() -> appendNamed(log, 1, "value a"))) {
-                syncing.await();
+            HeldSync sync = HeldSync.on(disk);
+            try (var first = sync.enter(() -> appendNamed(log, 1, "value a"))) {
                 var second = Background.start(() -> appendNamed(log, 2, "value b"));
                 second.awaitBlocked();
                 var third = Background.start(() -> appendNamed(log, 3, "value c"));
@@ -199,7 +210,7 @@ final class FailingDiskTest {
                 var fourth = Background.start(() -> appendNamed(log, 4, "value d"));
                 fourth.awaitBlocked();
                 disk.limitSpace(2 * (56 + 4 + 7)); // two of three frames
-                goOn.countDown();
+                sync.succeed();
                 first.result();
                 assertThat(second.failure()).isInstanceOf(LogUnavailableException.class);
                 assertThat(third.failure()).isInstanceOf(LogUnavailableException.class);
@@ -226,21 +237,5 @@ final class FailingDiskTest {
     private static OffsetRange appendNamed(SegmentedLog log, long sequence, String value) {
         ProducerSequence name = new ProducerSequence(1, sequence);
         return log.append(new Batch(LogFixture.values(List.of(value)), name), Deadline.never());
-    }
-
-    private void blockFirstSync(CountDownLatch syncing, CountDownLatch goOn, boolean fails) {
-        disk.breakWith((operation, _, _) -> {
-            if (operation == Operation.FORCE && syncing.getCount() > 0) {
-                syncing.countDown();
-                try {
-                    goOn.await();
-                } catch (InterruptedException e) {
-                    throw new IOException(e);
-                }
-                if (fails) {
-                    throw new IOException("Input/output error");
-                }
-            }
-        });
     }
 }

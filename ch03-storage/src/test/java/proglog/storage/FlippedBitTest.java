@@ -18,7 +18,7 @@ import proglog.LogCursor;
 @Tag("task-3.5")
 final class FlippedBitTest {
 
-    private static final String SECTION = "see README.md, Task 3.5";
+    private static final String SECTION = "see TASKS.md, Task 3.5";
     private static final SegmentedLogConfig CONFIG = SegmentedLogConfig.defaults();
 
     private final Path directory;

@@ -18,7 +18,7 @@ import proglog.ProducerSequence;
 @Tag("task-3.2")
 final class FrameEncoderTest {
 
-    private static final String SECTION = "see README.md, Task 3.2";
+    private static final String SECTION = "see TASKS.md, Task 3.2";
     private static final long LOG_ID = 77;
     private static final int INDEX_BYTES = 120_000;
 
@@ -75,7 +75,9 @@ final class FrameEncoderTest {
         try (Segment segment = create()) {
             encode(segment, 0, LogFixture.batch("a"), LogFixture.batch("b", "c"));
 
-            assertThat(frames(segment)).as(SECTION).hasSize(1);
+            assertThat(frames(segment))
+                    .as("batches without a sequence share a frame; " + SECTION)
+                    .hasSize(1);
             assertThat(frames(segment).getFirst().count()).isEqualTo(3);
             assertThat(segment.index().size()).isEqualTo(1);
         }
@@ -150,7 +152,10 @@ final class FrameEncoderTest {
                     found.add(frame.record(frame.find(offset), offset).value());
                 }
             }
-            assertThat(found.equals(values)).as(SECTION).isTrue();
+            assertThat(found.equals(values))
+                    .withFailMessage(
+                            "the frames do not have the values that were added; " + SECTION)
+                    .isTrue();
             assertThat(segment.read(16 + 602).value().length()).isEqualTo(300_000);
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("task-3.1")
 final class FrameReaderTest {
 
-    private static final String SECTION = "see README.md, Task 3.1";
+    private static final String SECTION = "see TASKS.md, Task 3.1";
     private static final long LOG_ID = 99;
 
     private final Store store;

@@ -21,7 +21,7 @@ import proglog.OutcomeUnknownException;
 @Tag("task-3.6")
 final class GroupCommitTest {
 
-    private static final String SECTION = "see README.md, Task 3.6";
+    private static final String SECTION = "see TASKS.md, Task 3.6";
 
     private final SlowWriter writer = new SlowWriter();
     private final GroupCommit commits = new GroupCommit(writer);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("task-3.3")
 final class IndexTest {
 
-    private static final String SECTION = "see README.md, Task 3.3";
+    private static final String SECTION = "see TASKS.md, Task 3.3";
     private static final int MAX_BYTES = 10 * Index.ENTRY_BYTES + 5; // the rest is not an entry
 
     private final Disk disk = new LocalDisk();

@@ -23,7 +23,7 @@ import proglog.SettableClock;
 @Tag("task-3.4")
 final class RetentionTest {
 
-    private static final String SECTION = "see README.md, Task 3.4";
+    private static final String SECTION = "see TASKS.md, Task 3.4";
 
     /// One record of 100 bytes per segment. Each store has 192 bytes.
     private static final SegmentedLogConfig CONFIG =

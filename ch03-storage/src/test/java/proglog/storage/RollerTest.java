@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("task-3.4")
 final class RollerTest {
 
-    private static final String SECTION = "see README.md, Task 3.4";
+    private static final String SECTION = "see TASKS.md, Task 3.4";
     private static final SegmentedLogConfig ONE_RECORD =
             SegmentedLogConfig.defaults().withSegments(1, 120);
 

@@ -16,7 +16,7 @@ import proglog.Producers;
 /// Task 3.3: [Segment#frameWith]; task 3.4: [Segment#isFull].
 final class SegmentTest {
 
-    private static final String SECTION = "see README.md, Tasks";
+    private static final String SECTION = "see TASKS.md, Tasks";
     private static final int THREE_ENTRIES = 3 * Index.ENTRY_BYTES;
     private static final long MUCH = 1024;
 

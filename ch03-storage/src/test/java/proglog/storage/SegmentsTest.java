@@ -20,7 +20,7 @@ import proglog.OffsetRange;
 @Tag("task-3.3")
 final class SegmentsTest {
 
-    private static final String SECTION = "see README.md, Task 3.3";
+    private static final String SECTION = "see TASKS.md, Task 3.3";
 
     private final FaultyDisk disk = new FaultyDisk();
     private final Path directory;

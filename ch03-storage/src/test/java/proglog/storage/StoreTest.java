@@ -20,7 +20,7 @@ import proglog.CorruptLogException;
 @Tag("task-3.2")
 final class StoreTest {
 
-    private static final String SECTION = "see README.md, Task 3.2";
+    private static final String SECTION = "see TASKS.md, Task 3.2";
     private static final StoreHeader HEADER = new StoreHeader(16, 0x1122334455667788L, 3);
 
     private final Disk disk = new LocalDisk();

@@ -3,11 +3,9 @@ package proglog.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,25 +34,19 @@ final class SyncPolicyTest {
 
     @Test
     void showsNoRecordBeforeItIsSynced() throws Exception {
-        CountDownLatch syncing = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
         try (SegmentedLog log = open(CONFIG);
                 LogCursor cursor = log.follow(0)) {
-            disk.breakWith((operation, _, _) -> {
-                if (operation == Operation.FORCE) {
-                    syncing.countDown();
-                    await(goOn);
-                }
-            });
-            try (var writer = Background.start(() -> log.append(Bytes.utf8("a")));
+            HeldSync sync = HeldSync.on(disk);
+            try (var writer = sync.enter(() -> log.append(Bytes.utf8("a")));
                     var follower = Background.start(cursor::next)) {
-                syncing.await();
+                assertThat(log.offsets().isEmpty())
+                        .withFailMessage("readers see a record while its sync still runs")
+                        .isTrue();
                 follower.awaitBlocked();
-                assertThat(log.offsets().isEmpty()).isTrue();
                 assertThatThrownBy(() -> log.read(0)).isInstanceOf(OffsetOutOfRangeException.class);
-                assertThat(cursor.isReady()).isFalse();
+                assertThat(cursor.isReady()).as("a cursor has a record before its sync").isFalse();
 
-                goOn.countDown();
+                sync.succeed();
 
                 assertThat(writer.result()).isZero();
                 assertThat(follower.result().value()).isEqualTo(Bytes.utf8("a"));
@@ -64,27 +56,20 @@ final class SyncPolicyTest {
 
     @Test
     void letsWaitingAppendsShareASync() throws Exception {
-        CountDownLatch syncing = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
         try (SegmentedLog log = open(CONFIG)) {
-            disk.breakWith((operation, _, _) -> {
-                if (operation == Operation.FORCE) {
-                    syncs.incrementAndGet();
-                    syncing.countDown();
-                    await(goOn);
-                }
-            });
-            try (var first = Background.start(() -> log.append(Bytes.utf8("a")))) {
-                syncing.await();
+            HeldSync sync = HeldSync.on(disk);
+            try (var first = sync.enter(() -> log.append(Bytes.utf8("a")))) {
                 var second = Background.start(() -> log.append(Bytes.utf8("b")));
                 var third = Background.start(() -> log.append(Bytes.utf8("c")));
                 second.awaitBlocked();
                 third.awaitBlocked();
-                goOn.countDown();
+                sync.succeed();
                 first.result();
                 assertThat(second.result() + third.result()).isEqualTo(1 + 2);
             }
-            assertThat(syncs).as("one for the first append, one for the two others").hasValue(2);
+            assertThat(sync.syncs())
+                    .as("one for the first append, one for the two others")
+                    .isEqualTo(2);
         }
     }
 
@@ -150,7 +135,7 @@ final class SyncPolicyTest {
             for (int i = 0; i < 3; i++) {
                 int before = syncs.get();
                 LogFixture.append(log, "value " + i);
-                assertThat(syncs).hasValue(before + 1);
+                assertThat(syncs).as("one sync for each append").hasValue(before + 1);
             }
         }
     }
@@ -161,14 +146,6 @@ final class SyncPolicyTest {
                 syncs.incrementAndGet();
             }
         });
-    }
-
-    private static void await(CountDownLatch latch) throws IOException {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new IOException(e);
-        }
     }
 
     private SegmentedLog open(SegmentedLogConfig config) {

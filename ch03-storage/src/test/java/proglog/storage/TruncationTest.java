@@ -21,7 +21,7 @@ import proglog.ProducerSequence;
 @Tag("task-3.4")
 final class TruncationTest {
 
-    private static final String SECTION = "see README.md, Task 3.4";
+    private static final String SECTION = "see TASKS.md, Task 3.4";
     private static final SegmentedLogConfig CONFIG =
             SegmentedLogConfig.defaults().withSegments(100_000, 3 * Index.ENTRY_BYTES);
     private static final List<String> CONTENTS =

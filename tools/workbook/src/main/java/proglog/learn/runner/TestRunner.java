@@ -1,6 +1,7 @@
 package proglog.learn.runner;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.launcher.TagFilter.excludeTags;
 import static org.junit.platform.launcher.TagFilter.includeTags;
 
 import java.io.IOException;
@@ -87,6 +88,7 @@ public final class TestRunner {
         }
         LauncherDiscoveryRequestBuilder request =
                 LauncherDiscoveryRequestBuilder.request().selectors(classes);
+        request.filters(excludeTags("slow", "external")); // a reader has only a JDK, and waits
         if (!trial.get(3).equals(NOTHING)) {
             request.filters(includeTags(trial.get(3)));
         }
