@@ -61,7 +61,8 @@ public final class FileLog implements Log {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(f -> f.toString().endsWith(".log")).sorted().toList()) {
                 if (!file.equals(nextFile())) {
-                    throw new IOException("offset " + end() + " is lost: it comes before " + file);
+                    throw new IOException(
+                            "offset " + end() + " is missing or damaged, before " + file);
                 }
                 add(Segment.load(file));
             }
@@ -82,7 +83,7 @@ public final class FileLog implements Log {
         waiting.add(mine);
         writing.lock();
         try {
-            if (mine.first < 0) {
+            if (mine.first < 0) { // else the thread before this one has done the work
                 commit(takeWaiting());
             }
             return mine.first;
@@ -101,7 +102,7 @@ public final class FileLog implements Log {
 
     private void commit(List<Append> group) throws IOException {
         if (failure != null) {
-            throw new IOException("open the log again: " + failure.getMessage(), failure);
+            throw new IOException(failure.getMessage() + ": open the log again", failure);
         }
         try {
             if (active().records() > 0 && active().bytes() >= segmentBytes) {
@@ -171,7 +172,7 @@ public final class FileLog implements Log {
     public void close() throws IOException {
         writing.lock();
         try {
-            failure = new IOException("it is closed");
+            failure = new IOException("the log is closed");
         } finally {
             writing.unlock();
         }

@@ -14,7 +14,7 @@ import java.util.List;
 /// A file of frames, and an index of them. One thread at a time appends; any number read.
 ///
 /// Each call opens the file for itself. So a log may have more segments than a process may have
-/// open files, and an interrupt, which closes a channel, fails only the interrupted call.
+/// open files, and the interrupt of a reader, which closes its channel, harms no other thread.
 final class Segment {
 
     private final Path path;
@@ -26,7 +26,8 @@ final class Segment {
         this.path = path;
     }
 
-    /// Indexes the frames up to the first one that is not intact. Changes nothing in the file.
+    /// Indexes the frames up to the first one that is not intact, and throws if that one had been
+    /// synced. Changes nothing in the file.
     static Segment load(Path path) throws IOException {
         Segment segment = new Segment(path);
         ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(path));
@@ -35,6 +36,7 @@ final class Segment {
             segment.index.add(frame.end());
             frame = Frame.at(file, frame.end());
         }
+        // A damaged length does not lead to the next frame, so every position is tried.
         for (int later = frame.position() + 1; later < file.limit(); later++) {
             if (Frame.at(file, later).provesSynced(frame.position())) {
                 throw segment.damagedAt(frame.position());
@@ -51,7 +53,7 @@ final class Segment {
         }
     }
 
-    /// Writes the values behind the last frame, and syncs once.
+    /// Writes the values behind the last frame, and syncs once. If it throws, append no more.
     void append(List<byte[]> values) throws IOException {
         int synced = bytes();
         int size = values.stream().mapToInt(value -> Frame.HEADER_BYTES + value.length).sum();

@@ -1,0 +1,77 @@
+package mylog.storage;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import mylog.http.MemoryLog;
+import proglog.course.Log;
+
+/// A log in memory, with a copy in one file: each value after its length. For many threads.
+public final class FileLog implements Log {
+
+    private final Log memory;
+    private final FileChannel file; // its position is behind the last record
+
+    private FileLog(Log memory, FileChannel file) {
+        this.memory = memory;
+        this.file = file;
+    }
+
+    /// Opens the log in `folder`, or creates it.
+    public static FileLog open(Path folder, int segmentBytes) throws IOException {
+        Path path = Files.createDirectories(folder).resolve("records.bin");
+        ByteBuffer bytes =
+                ByteBuffer.wrap(Files.exists(path) ? Files.readAllBytes(path) : new byte[0]);
+        Log memory = new MemoryLog();
+        while (bytes.hasRemaining()) {
+            byte[] value = new byte[bytes.getInt()];
+            bytes.get(value);
+            memory.append(value);
+        }
+        FileChannel file = FileChannel.open(path, CREATE, WRITE).position(bytes.position());
+        return new FileLog(memory, file);
+    }
+
+    @Override
+    public synchronized long append(List<byte[]> values) throws IOException {
+        for (byte[] value : values) {
+            ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + value.length);
+            write(bytes.putInt(value.length).put(value).flip());
+        }
+        return memory.append(values);
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            file.write(bytes);
+        }
+    }
+
+    @Override
+    public Optional<byte[]> read(long offset) throws IOException {
+        return memory.read(offset);
+    }
+
+    @Override
+    public long end() {
+        return memory.end();
+    }
+
+    @Override
+    public boolean await(long offset, Duration timeout) throws InterruptedException {
+        return memory.await(offset, timeout);
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        file.close();
+    }
+}

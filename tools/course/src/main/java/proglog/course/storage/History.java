@@ -1,0 +1,129 @@
+package proglog.course.storage;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import proglog.course.Story;
+
+/// What has happened to a log, through all its restarts, and what it has promised. A value is a
+/// string with one character for each byte. For many threads.
+final class History {
+
+    private static final int MOST_STEPS = 12;
+    private static final int MOST_DEEDS = 8;
+    private static final int MOST_CHARACTERS = 16;
+
+    /// A sentence of the story. One without deeds is complete as it is.
+    private record Step(String subject, List<String> deeds) {
+
+        Step and(String deed) {
+            return new Step(subject, Stream.concat(deeds.stream(), Stream.of(deed)).toList());
+        }
+
+        @Override
+        public String toString() {
+            int left = Math.max(0, deeds.size() - MOST_DEEDS);
+            String told =
+                    (left > 0 ? "..., " : "")
+                            + String.join(", ", deeds.subList(left, deeds.size()));
+            return deeds.isEmpty() ? subject : subject + " " + told + ".";
+        }
+    }
+
+    private final List<Step> steps = new ArrayList<>();
+    private final NavigableMap<Long, String> promised = new TreeMap<>();
+    private final List<List<String>> unanswered = new ArrayList<>();
+
+    synchronized History copy() {
+        History copy = new History();
+        copy.steps.addAll(steps);
+        copy.promised.putAll(promised);
+        copy.unanswered.addAll(unanswered);
+        return copy;
+    }
+
+    synchronized void say(String sentence) {
+        steps.add(new Step(sentence, List.of()));
+    }
+
+    /// Adds to the last sentence, if it has this subject.
+    synchronized void say(String subject, String deed) {
+        boolean goesOn = !steps.isEmpty() && steps.getLast().subject().equals(subject);
+        steps.add((goesOn ? steps.removeLast() : new Step(subject, List.of())).and(deed));
+    }
+
+    /// An append has begun. Its first values may be in the log from now on.
+    synchronized void begin(List<String> values) {
+        unanswered.add(values);
+    }
+
+    synchronized void acknowledge(long first, List<String> values) {
+        unanswered.remove(values);
+        for (int i = 0; i < values.size(); i++) {
+            promised.put(first + i, values.get(i));
+        }
+    }
+
+    /// A log that was just opened has shown these values: they stay, and no others come back.
+    synchronized void settle(List<String> values) {
+        unanswered.clear();
+        acknowledge(0, values);
+    }
+
+    synchronized Optional<String> promised(long offset) {
+        return Optional.ofNullable(promised.get(offset));
+    }
+
+    /// The offset after the last promised record.
+    synchronized long end() {
+        return promised.isEmpty() ? 0 : promised.lastKey() + 1;
+    }
+
+    synchronized boolean isAllAnswered() {
+        return unanswered.isEmpty();
+    }
+
+    /// Whether an unanswered append may have left `value` behind the records `before` it.
+    synchronized boolean mayFollow(List<String> before, String value) {
+        for (List<String> values : unanswered) {
+            int place = values.indexOf(value);
+            if (place >= 0 && place <= before.size() && !before.contains(value)) {
+                return before.subList(before.size() - place, before.size())
+                        .equals(values.subList(0, place));
+            }
+        }
+        return false;
+    }
+
+    synchronized List<String> steps() {
+        List<String> told = new ArrayList<>();
+        int left = steps.size() > MOST_STEPS ? steps.size() - MOST_STEPS + 1 : 0;
+        if (left > 0) {
+            told.add("(%s earlier steps are left out.)".formatted(left));
+        }
+        steps.subList(left, steps.size()).forEach(step -> told.add(step.toString()));
+        return told;
+    }
+
+    Story story(String broken, String advice) {
+        return new Story(broken, steps(), advice);
+    }
+
+    /// A value as a story shows it.
+    static String quoted(String value) {
+        StringBuilder text = new StringBuilder("\"");
+        value.chars()
+                .limit(MOST_CHARACTERS)
+                .forEach(c ->
+                        text.append(
+                                c >= ' ' && c <= '~'
+                                        ? Character.toString(c)
+                                        : "\\x" + HexFormat.of().toHexDigits((byte) c)));
+        boolean isCut = value.length() > MOST_CHARACTERS;
+        return text + (isCut ? "...\" (" + value.length() + " bytes)" : "\"");
+    }
+}

@@ -1,0 +1,14 @@
+package mylog.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import proglog.course.Log;
+import proglog.course.storage.SegmentChecks;
+
+class Stage3gTest extends SegmentChecks {
+
+    @Override
+    protected Log open(Path folder, int segmentBytes) throws IOException {
+        return FileLog.open(folder, segmentBytes);
+    }
+}
