@@ -42,7 +42,6 @@ record AgentStartTime() implements Measurement {
                         "start of a node of chapter 10, alone with an empty log, until it is ready",
                         "s",
                         Samples.of(cached, each -> each),
-                        Threshold.atMost(2.5),
                         Map.of(
                                 "withoutCacheMillis",
                                 1e3 * Samples.of(plain, each -> each).median(),

@@ -57,7 +57,6 @@ final class AppendThroughput implements Measurement {
                                 .formatted(callers),
                         "ratio",
                         rounds.ratios(Rounds.OURS, Rounds.RAW),
-                        Threshold.atLeast(0.60),
                         details));
     }
 

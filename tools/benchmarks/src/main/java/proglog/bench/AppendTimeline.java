@@ -105,7 +105,6 @@ record AppendTimeline(ClusterProvider clusters, Optional<Path> recordings) imple
                 "%s (%s)".formatted(label, usualThread(spans)),
                 "µs after the call began",
                 Samples.of(begins),
-                Threshold.none(),
                 Map.of(DURATION, Samples.of(spans, Span::micros).median()));
     }
 

@@ -82,21 +82,18 @@ final class BatchedProduce implements Measurement {
                         "100-byte records in batches on one ProduceStream, TLS, every batch synced",
                         "records/s",
                         turns.samples(row -> row[TLS]),
-                        Threshold.atLeast(1_000_000),
                         details),
                 Figure.of(
                         "produce-batched-tls",
                         "the same, over that without TLS",
                         "ratio",
                         turns.ratios(TLS, PLAIN),
-                        Threshold.atLeast(0.60),
                         Map.of()),
                 Figure.of(
                         "produce-batched-direct",
                         "the same, over one thread that appends these batches to the log itself",
                         "ratio",
                         turns.ratios(TLS, DIRECT),
-                        Threshold.atLeast(0.50),
                         Map.of()));
     }
 }

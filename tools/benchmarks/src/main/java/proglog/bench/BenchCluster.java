@@ -170,7 +170,6 @@ final class BenchCluster implements AutoCloseable {
                         .formatted(load),
                 "MiB",
                 Samples.of(peakResidentMiB()),
-                Threshold.atMost(512),
                 Map.of());
     }
 

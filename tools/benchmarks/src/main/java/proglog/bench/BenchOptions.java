@@ -1,6 +1,8 @@
 package proglog.bench;
 
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -51,14 +53,33 @@ final class BenchOptions {
             description = "Put a table of the figures into this file, as in docs/performance.md.")
     private Optional<Path> results = Optional.empty();
 
-    @Option(names = "--check", description = "Fail when a target is missed.")
-    private boolean check;
-
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             description = "Show this.")
     private boolean unusedHelp; // picocli acts on it
+
+    // Scripts may still pass it.
+    @Option(names = "--check", hidden = true)
+    void check(boolean isGiven) {
+        if (isGiven) {
+            command.commandLine()
+                    .getErr()
+                    .println("--check does nothing: the benchmarks have no targets");
+        }
+    }
+
+    /// Refuses the command line unless all that `option` has `asked` for is `known`.
+    void requireKnown(String option, List<String> asked, Collection<String> known) {
+        for (String each : asked) {
+            if (!known.contains(each)) {
+                throw new ParameterException(
+                        command.commandLine(),
+                        "%s is %s, must be one of %s"
+                                .formatted(option, each, String.join(", ", known)));
+            }
+        }
+    }
 
     Path directory() {
         return directory;
@@ -74,10 +95,6 @@ final class BenchOptions {
 
     Optional<Path> results() {
         return results;
-    }
-
-    boolean check() {
-        return check;
     }
 
     Scale scale() {

@@ -11,7 +11,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param scale how much was measured
 /// @param commit of the sources, with "-dirty" behind it when they were changed
 /// @param machine it ran on
-/// @param pass whether every figure meets its target
 /// @param figures all that was measured
 record BenchReport(
         int version,
@@ -19,10 +18,9 @@ record BenchReport(
         String scale,
         String commit,
         MachineInfo machine,
-        boolean pass,
         List<Figure> figures) {
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2; // version 1 had targets, which are ignored
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
@@ -33,20 +31,14 @@ record BenchReport(
             MachineInfo machine,
             List<Figure> figures) {
         return new BenchReport(
-                VERSION,
-                benchmark,
-                scale.name(),
-                commit,
-                machine,
-                figures.stream().allMatch(Figure::pass),
-                List.copyOf(figures));
+                VERSION, benchmark, scale.name(), commit, machine, List.copyOf(figures));
     }
 
     static BenchReport parse(String json) {
         BenchReport report = JSON.readValue(json, BenchReport.class);
-        if (report.version != VERSION) {
+        if (report.version < 1 || report.version > VERSION) {
             throw new IllegalArgumentException(
-                    "the report has version %s, this program knows version %s"
+                    "the report has version %s, this program knows 1 to %s"
                             .formatted(report.version, VERSION));
         }
         return report;

@@ -94,7 +94,6 @@ record ClusterBatches(ClusterProvider clusters) implements Measurement {
                         "100-byte records in batches to the leader of three, on one ProduceStream",
                         "records/s",
                         turns.samples(row -> row[STREAM]),
-                        Threshold.atLeast(500_000),
                         Map.of(
                                 "unaryRecordsPerSecond", turns.median(UNARY),
                                 "bareRecordsPerSecond", turns.median(BARE),
@@ -112,7 +111,6 @@ record ClusterBatches(ClusterProvider clusters) implements Measurement {
                                 + " engine with the same batches",
                         "ratio",
                         turns.ratios(LARGE_STREAM, LARGE_BARE),
-                        Threshold.atLeast(0.60),
                         Map.of(
                                 "recordsPerSecond", turns.median(LARGE_STREAM),
                                 "unaryRecordsPerSecond", turns.median(LARGE_UNARY),
@@ -126,7 +124,6 @@ record ClusterBatches(ClusterProvider clusters) implements Measurement {
                 what + ", over the bare engine with the same batches",
                 "ratio",
                 turns.ratios(ours, bare),
-                Threshold.atLeast(0.60),
                 Map.of());
     }
 }

@@ -1,24 +1,17 @@
 package proglog.bench;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// Measures a log on three nodes against the bare engine and prints the figures as JSON.
 @Command(
         name = "proglog bench cluster",
-        sortOptions = false,
         description = {
             "Measures the log of chapter 8 on three nodes and prints the figures as JSON.",
             "",
@@ -37,25 +30,11 @@ import picocli.CommandLine.Spec;
             "  proglog bench cluster --only failover,failover-tuned",
             "  proglog bench cluster --only batches --jfr recordings",
             "  proglog bench cluster --only timeline --jfr .    (draws timeline.svg)",
-            "  PROGLOG_ENGINE=course proglog bench cluster --only batches,latency",
-            "  proglog bench cluster --check > /dev/null && echo fast enough",
-            "",
-            "Exit code: 0; with --check 1 when a target is missed; 2 when the options are wrong or"
-                    + " nothing could be measured."
+            "  PROGLOG_ENGINE=course proglog bench cluster --only batches,latency"
         })
-public final class ClusterBench implements Callable<Integer> {
+public final class ClusterBench extends Bench {
 
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Mixin private BenchOptions options = new BenchOptions();
-
-    @Option(
-            names = "--only",
-            paramLabel = "NAME",
-            split = ",",
-            description = "Measure only this: ${COMPLETION-CANDIDATES}.",
-            completionCandidates = ClusterBench.Names.class)
-    private List<String> only = List.of();
+    private final Optional<ClusterProvider> given;
 
     @Option(
             names = "--jfr",
@@ -64,31 +43,21 @@ public final class ClusterBench implements Callable<Integer> {
                     "Record the leader and a follower by JDK Flight Recorder, into files here.")
     private Optional<Path> recordings = Optional.empty();
 
+    /// @param given provides the clusters; without it, each measurement starts its own
+    ClusterBench(Optional<ClusterProvider> given) {
+        super("cluster", BenchCluster.NODES);
+        this.given = given;
+    }
+
     /// Runs the command.
     public static void main(String[] args) {
-        Logging.toStandardError();
-        System.exit(new CommandLine(new ClusterBench()).setExpandAtFiles(false).execute(args));
+        new ClusterBench(Optional.empty()).runAndExit(args);
     }
 
     @Override
-    public Integer call() throws InterruptedException {
-        return bench().run(spec.commandLine());
-    }
-
-    Bench bench() {
-        return bench(new ClusterProvider.Fresh(List.of(), recordings));
-    }
-
-    /// The same on clusters from elsewhere.
-    Bench bench(ClusterProvider clusters) {
-        return new Bench("cluster", measurements(clusters, recordings), options, only)
-                .onNodes(BenchCluster.NODES);
-    }
-
-    /// All of them, in the order in which they are run, on these clusters; some record nodes into
-    /// `recordings`.
-    static Map<String, Supplier<Measurement>> measurements(
-            ClusterProvider clusters, Optional<Path> recordings) {
+    protected Map<String, Supplier<Measurement>> measurements() {
+        ClusterProvider clusters =
+                given.orElseGet(() -> new ClusterProvider.Fresh(List.of(), recordings));
         Map<String, Supplier<Measurement>> all = new LinkedHashMap<>();
         all.put("batches", () -> new ClusterBatches(clusters));
         all.put("latency", () -> new ClusterLatency(clusters));
@@ -103,16 +72,5 @@ public final class ClusterBench implements Callable<Integer> {
         all.put("catch-up", () -> FollowerCatchUp.afterPause(clusters, recordings));
         all.put("long-log", () -> new LongLog(clusters, recordings));
         return all;
-    }
-
-    /// The names, for a command's help.
-    static final class Names extends ArrayList<String> {
-        Names() {
-            super(
-                    measurements(
-                                    new ClusterProvider.Fresh(List.of(), Optional.empty()),
-                                    Optional.empty())
-                            .keySet());
-        }
     }
 }

@@ -85,7 +85,6 @@ record ClusterCallers(ClusterProvider clusters) implements Measurement {
                                 + " propose to the bare engine",
                         "ratio",
                         turns.ratios(OURS, BARE),
-                        Threshold.none(),
                         Map.of(
                                 "recordsPerSecond", turns.median(OURS),
                                 "bareRecordsPerSecond", turns.median(BARE),

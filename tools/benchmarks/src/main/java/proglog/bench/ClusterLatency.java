@@ -100,7 +100,6 @@ record ClusterLatency(ClusterProvider clusters) implements Measurement {
                         "p50 of Produce at a follower, over that at the leader",
                         "ratio",
                         turns.ratios(FOLLOWER, LEADER),
-                        Threshold.none(),
                         Map.of(
                                 "p50Micros", turns.median(FOLLOWER),
                                 "p99Micros", median(p99.get(FOLLOWER)))));
@@ -121,7 +120,6 @@ record ClusterLatency(ClusterProvider clusters) implements Measurement {
                         .formatted(size),
                 "ratio",
                 turns.ratios(ours, bare),
-                Threshold.atMost(1.3),
                 details);
     }
 

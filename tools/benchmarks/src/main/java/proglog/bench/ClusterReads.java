@@ -65,21 +65,18 @@ record ClusterReads(ClusterProvider clusters) implements Measurement {
                         "p50 of one caller's linearizable Consume at the leader",
                         "µs",
                         turns.samples(row -> row[FRESH]),
-                        Threshold.none(),
                         Map.of("followerP50Micros", turns.median(FRESH_FOLLOWER))),
                 Figure.of(
                         "cluster-read-local",
                         "p50 of one caller's Consume at the leader, as it is there",
                         "µs",
                         turns.samples(row -> row[LOCAL]),
-                        Threshold.none(),
                         Map.of("followerP50Micros", turns.median(LOCAL_FOLLOWER))),
                 Figure.of(
                         "cluster-follow",
                         "100-byte records in batches on one ConsumeStream of the leader",
                         "records/s",
                         turns.samples(row -> row[FOLLOWED]),
-                        Threshold.none(),
                         Map.of("followerRecordsPerSecond", turns.median(FOLLOWED_FOLLOWER))));
     }
 }

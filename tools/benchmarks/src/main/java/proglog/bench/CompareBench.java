@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
 import proglog.bench.others.OtherSystems;
@@ -94,8 +93,8 @@ public final class CompareBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        requireKnown("--only", only, List.copyOf(ComparedLoad.all().keySet()));
-        requireKnown("--systems", systems, OtherSystems.NAMES);
+        options.requireKnown("--only", only, ComparedLoad.all().keySet());
+        options.requireKnown("--systems", systems, OtherSystems.NAMES);
         CommandLine command = spec.commandLine();
         try {
             CompareReport report =
@@ -133,17 +132,6 @@ public final class CompareBench implements Callable<Integer> {
                 file,
                 ResultsTable.replace(
                         Files.readString(file), report.benchmark(), CompareTable.markdown(report)));
-    }
-
-    private void requireKnown(String option, List<String> asked, List<String> known) {
-        for (String each : asked) {
-            if (!known.contains(each)) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "%s is %s, must be one of %s"
-                                .formatted(option, each, String.join(", ", known)));
-            }
-        }
     }
 
     /// The loads' names, for the help.

@@ -1,7 +1,12 @@
 package proglog.bench;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A report of a comparison as Markdown.
 final class CompareTable {
@@ -16,16 +21,24 @@ final class CompareTable {
         |---|---|---|---|---|
         %s
 
-        | load | system | median | smallest – largest | ours over theirs | smallest – largest | synced |
-        |---|---|---|---|---|---|---|
+        The medians of the rounds:
+
+        %s
+
+        The smallest and the largest of the rounds:
+
         %s
         """
                 .formatted(
                         report.machine().origin(report.commit(), report.scale()),
                         systems(report),
-                        report.comparisons().stream()
-                                .map(each -> rows(report, each))
-                                .collect(Collectors.joining("\n")));
+                        table(report, each -> Numbers.show(each.median())),
+                        table(
+                                report,
+                                each ->
+                                        Numbers.show(each.min())
+                                                + " – "
+                                                + Numbers.show(each.max())));
     }
 
     private static String systems(CompareReport report) {
@@ -55,39 +68,32 @@ final class CompareTable {
                                 : Numbers.show(entrant.syncsAnAppend()));
     }
 
-    private static String rows(CompareReport report, Comparison comparison) {
-        return comparison.results().stream()
-                .map(each -> row(report, comparison, each))
-                .collect(Collectors.joining("\n"));
+    // A row for each load, and a column for each system.
+    private static String table(CompareReport report, Function<Comparison.Result, String> cell) {
+        List<String> systems = report.systems().stream().map(CompareReport.Entrant::name).toList();
+        List<String> rows = new ArrayList<>();
+        rows.add(row("load", systems.stream().map(name -> "`" + name + "`")));
+        rows.add("|---|" + "---:|".repeat(systems.size()));
+        for (Comparison load : report.comparisons()) {
+            rows.add(
+                    row(
+                            question(load),
+                            systems.stream()
+                                    .map(name -> result(load, name).map(cell).orElse("–"))));
+        }
+        return String.join("\n", rows);
     }
 
-    private static String row(
-            CompareReport report, Comparison comparison, Comparison.Result result) {
-        boolean isOurs = result.system().equals(ProglogSystem.NAME);
-        return "| %s | `%s` | **%s** %s | %s – %s | %s | %s | %s |"
-                .formatted(
-                        isOurs ? question(comparison) : "",
-                        result.system(),
-                        Numbers.show(result.median()),
-                        comparison.unit(),
-                        Numbers.show(result.min()),
-                        Numbers.show(result.max()),
-                        isOurs ? "" : "**%s**".formatted(Numbers.show(result.ratio())),
-                        isOurs
-                                ? ""
-                                : Numbers.show(result.minRatio())
-                                        + " – "
-                                        + Numbers.show(result.maxRatio()),
-                        isSynced(report, result.system()) ? "yes" : "no");
+    private static String row(String first, Stream<String> cells) {
+        return cells.collect(Collectors.joining(" | ", "| " + first + " | ", " |"));
     }
 
-    private static String question(Comparison comparison) {
-        return comparison.question()
-                + (comparison.isLessBetter() ? " (less is better)" : " (more is better)");
+    private static Optional<Comparison.Result> result(Comparison load, String system) {
+        return load.results().stream().filter(each -> each.system().equals(system)).findFirst();
     }
 
-    private static boolean isSynced(CompareReport report, String system) {
-        return report.systems().stream()
-                .anyMatch(each -> each.name().equals(system) && each.isSynced());
+    private static String question(Comparison load) {
+        return "%s (%s, %s is better)"
+                .formatted(load.question(), load.unit(), load.isLessBetter() ? "less" : "more");
     }
 }

@@ -22,22 +22,21 @@ import proglog.grpc.RemoteLog;
 ///
 /// @param clusters provides the cluster
 /// @param name of the figure
-/// @param target in seconds
 /// @param options of the nodes
-record Failover(ClusterProvider clusters, String name, double target, List<String> options)
+record Failover(ClusterProvider clusters, String name, List<String> options)
         implements Measurement {
 
     private static final int MAX_KILLS = 10;
 
     /// Nodes with default settings.
     static Failover standard(ClusterProvider clusters) {
-        return new Failover(clusters, "cluster-failover", 1.5, List.of());
+        return new Failover(clusters, "cluster-failover", List.of());
     }
 
     /// Nodes with a shorter election time-out.
     static Failover tuned(ClusterProvider clusters) {
         return new Failover(
-                clusters, "cluster-failover-tuned", 1.0, List.of("--election-timeout", "300"));
+                clusters, "cluster-failover-tuned", List.of("--election-timeout", "300"));
     }
 
     @Override
@@ -61,7 +60,6 @@ record Failover(ClusterProvider clusters, String name, double target, List<Strin
                                                     : ", with " + String.join(" ", options)),
                                     "s",
                                     Samples.of(seconds, Double::doubleValue),
-                                    Threshold.atMost(target),
                                     Map.of("kills", (double) kills)));
                 });
     }

@@ -3,16 +3,14 @@ package proglog.bench;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The result of a measurement: the median over all rounds, and whether it meets its target.
+/// The result of a measurement: the median over all rounds.
 ///
 /// @param name by which a run is compared with another
 /// @param question what was asked, for people
-/// @param unit of value, min, max and target
+/// @param unit of value, min and max
 /// @param value the median over the rounds
 /// @param min the smallest of the rounds
 /// @param max the largest of the rounds
-/// @param target what value must reach
-/// @param pass whether it does
 /// @param details what else was measured, the unit in each name
 record Figure(
         String name,
@@ -21,8 +19,6 @@ record Figure(
         double value,
         double min,
         double max,
-        Threshold target,
-        boolean pass,
         Map<String, Double> details) {
 
     static Figure of(
@@ -30,7 +26,6 @@ record Figure(
             String question,
             String unit,
             Samples samples,
-            Threshold target,
             Map<String, Double> details) {
         Map<String, Double> rounded = new LinkedHashMap<>();
         details.forEach((key, value) -> rounded.put(key, Numbers.round(value)));
@@ -41,8 +36,6 @@ record Figure(
                 Numbers.round(samples.median()),
                 Numbers.round(samples.min()),
                 Numbers.round(samples.max()),
-                target,
-                target.isMetBy(samples.median()),
                 rounded);
     }
 }

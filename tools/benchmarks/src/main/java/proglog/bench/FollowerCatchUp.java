@@ -173,14 +173,12 @@ record FollowerCatchUp(
                                 .formatted(outage.words()),
                         "MB/s",
                         Samples.of(rounds, round -> round.rate() / 1e6),
-                        Threshold.atLeast(100),
                         rateDetails),
                 Figure.of(
                         outage.figure("cluster-catch-up-p99"),
                         "p99 of one caller's Produce while it does, over that before",
                         "ratio",
                         Samples.of(rounds, round -> round.during().p99() / round.before().p99()),
-                        Threshold.atMost(2),
                         p99Details),
                 cluster.memoryFigure(
                         outage.figure("cluster-memory-catch-up"), "a follower that catches up"));

@@ -52,7 +52,6 @@ final class GroupCommitThroughput implements Measurement {
                                 .formatted(kind),
                         "ratio",
                         rounds.ratios(Rounds.OURS, Rounds.RAW),
-                        Threshold.atLeast(0.70),
                         details));
     }
 

@@ -30,7 +30,6 @@ record IdleNodes(ClusterProvider clusters) implements Measurement {
                                     "processor time of three idle nodes together",
                                     "cores",
                                     Samples.of(used / RawFiles.seconds(start)),
-                                    Threshold.atMost(0.02),
                                     Map.of()));
                 });
     }

@@ -80,14 +80,12 @@ final class IdleStreams implements Measurement {
                                 + " log, on 10 connections",
                         "MiB",
                         Samples.of(memory),
-                        Threshold.atMost(50),
                         Map.of("streams", (double) STREAMS)),
                 Figure.of(
                         "idle-streams-cpu",
                         "processor time of the same, over that without them",
                         "ms/s",
                         Samples.of(time),
-                        Threshold.atMost(5), // half a percent of one core: the noise of the clock
                         Map.of()));
     }
 }

@@ -49,7 +49,6 @@ record LongLog(ClusterProvider clusters, Optional<Path> recordings) implements M
                         scale.openBytes() / (double) (1 << 30)),
                 "s",
                 Samples.of(millis, each -> each / 1e3),
-                Threshold.atMost(3),
                 Map.of("jvmMillis", BenchProcess.emptyMillis(), "emptyLogMillis", emptyMillis));
     }
 

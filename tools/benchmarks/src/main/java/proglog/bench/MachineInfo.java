@@ -32,7 +32,9 @@ record MachineInfo(
                 "%s %s".formatted(property("java.vm.name"), property("java.vm.version")),
                 "%s %s %s"
                         .formatted(
-                                property("os.name"), property("os.version"), property("os.arch")),
+                                property("os.name"),
+                                property("os.version").split("-")[0],
+                                property("os.arch")),
                 Files.getFileStore(directory).type());
     }
 

@@ -50,7 +50,6 @@ final class PipelinedProduce implements Measurement {
                         + " echoes as many bytes",
                 "ratio",
                 turns.ratios(OURS, ECHO),
-                Threshold.atLeast(0.60),
                 Map.of(
                         "messagesPerSecond",
                         turns.median(OURS),

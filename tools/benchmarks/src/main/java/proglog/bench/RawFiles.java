@@ -10,10 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The raw limit: the same bytes written and read by the file system without a log.
+/// The raw limit: the same bytes written by the file system without a log.
 final class RawFiles {
-
-    private static final int CHUNK_BYTES = 128 * 1024;
 
     private RawFiles() {}
 
@@ -56,36 +54,11 @@ final class RawFiles {
         }
     }
 
-    /// Reads whole files; returns bytes a second.
-    static double read(List<Path> files) throws IOException {
-        ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
-        long start = System.nanoTime();
-        long total = 0;
-        for (Path path : files) {
-            try (FileChannel file = FileChannel.open(path)) {
-                int read = file.read(chunk.clear());
-                while (read > 0) {
-                    total += read;
-                    read = file.read(chunk.clear());
-                }
-            }
-        }
-        return total / seconds(start);
-    }
-
     /// The stores of a log, in order.
     static List<Path> stores(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".store")).sorted().toList();
         }
-    }
-
-    static long bytes(List<Path> files) throws IOException {
-        long bytes = 0;
-        for (Path file : files) {
-            bytes += Files.size(file);
-        }
-        return bytes;
     }
 
     static FileChannel create(Path path) throws IOException {

@@ -59,7 +59,6 @@ final class RecoveryTime implements Measurement {
                         .formatted(Numbers.show(large.getLast().storeBytes() / MIB / 1024)),
                 "s",
                 differences(a -> a.openNanos() / 1e9),
-                Threshold.atMost(1),
                 details);
     }
 
@@ -73,7 +72,6 @@ final class RecoveryTime implements Measurement {
                         .formatted(Numbers.show(large.getLast().storeBytes() / MIB / 1024)),
                 "MiB",
                 differences(a -> a.heapBytes() / MIB),
-                Threshold.atMost(2),
                 details);
     }
 

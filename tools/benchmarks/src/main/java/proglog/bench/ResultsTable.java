@@ -3,7 +3,6 @@ package proglog.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Writes a report as a Markdown table into a file.
@@ -37,51 +36,25 @@ final class ResultsTable {
         return """
         %s
 
-        | figure | what was asked | median | smallest – largest | target | |
-        |---|---|---|---|---|---|
-        %s
-
-        What else was measured in the same run:
-
-        | figure | |
-        |---|---|
+        | figure | what was asked | median | smallest – largest |
+        |---|---|---|---|
         %s
         """
                 .formatted(
                         report.machine().origin(report.commit(), report.scale()),
                         report.figures().stream()
                                 .map(ResultsTable::row)
-                                .collect(Collectors.joining("\n")),
-                        report.figures().stream()
-                                .filter(figure -> !figure.details().isEmpty())
-                                .map(ResultsTable::details)
                                 .collect(Collectors.joining("\n")));
     }
 
     private static String row(Figure figure) {
-        return "| `%s` | %s | **%s** %s | %s – %s | %s | %s |"
+        return "| `%s` | %s | **%s** %s | %s – %s |"
                 .formatted(
                         figure.name(),
                         figure.question(),
                         Numbers.show(figure.value()),
                         figure.unit(),
                         Numbers.show(figure.min()),
-                        Numbers.show(figure.max()),
-                        figure.target(),
-                        verdict(figure));
-    }
-
-    private static String verdict(Figure figure) {
-        if (figure.target().relation() == Threshold.Relation.ANY) {
-            return "";
-        }
-        return figure.pass() ? "met" : "**missed**";
-    }
-
-    private static String details(Figure figure) {
-        return figure.details().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(each -> each.getKey() + " " + Numbers.show(each.getValue()))
-                .collect(Collectors.joining(", ", "| `" + figure.name() + "` | ", " |"));
+                        Numbers.show(figure.max()));
     }
 }

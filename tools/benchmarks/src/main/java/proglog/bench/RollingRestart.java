@@ -87,7 +87,6 @@ record RollingRestart(ClusterProvider clusters) implements Measurement {
                         "sends that failed while all nodes were restarted, one after the other",
                         "errors",
                         Samples.of(rounds, Round::failures),
-                        Threshold.atMost(0),
                         Map.of(
                                 "secondsForThreeNodes",
                                 Samples.of(rounds, Round::seconds).median())),
@@ -111,7 +110,6 @@ record RollingRestart(ClusterProvider clusters) implements Measurement {
                 question,
                 "s",
                 Samples.of(times, each -> each.percentile(99)),
-                Threshold.atMost(2),
                 Map.of(
                         "p50Millis", 1e3 * Samples.of(times, Samples::median).median(),
                         "maxMillis", 1e3 * Samples.of(times, Samples::max).max(),

@@ -11,8 +11,6 @@ import java.time.Duration;
 /// @param appendBytes appended in a round
 /// @param syncTime duration of a turn in which threads append and sync
 /// @param syncedAppends how many appends of a single thread are timed in a round
-/// @param readBytes the size of the log that is read
-/// @param randomReads how many reads are timed in a round
 /// @param openBytes the size of the log that is opened after a kill
 /// @param rest pause of a producer after each send while other nodes restart
 record Scale(
@@ -23,8 +21,6 @@ record Scale(
         long appendBytes,
         Duration syncTime,
         int syncedAppends,
-        long readBytes,
-        int randomReads,
         long openBytes,
         Duration rest) {
 
@@ -41,8 +37,6 @@ record Scale(
             long appendBytes,
             Duration syncTime,
             int syncedAppends,
-            long readBytes,
-            int randomReads,
             long openBytes) {
         this(
                 name,
@@ -52,8 +46,6 @@ record Scale(
                 appendBytes,
                 syncTime,
                 syncedAppends,
-                readBytes,
-                randomReads,
                 openBytes,
                 Duration.ZERO);
     }
@@ -68,13 +60,10 @@ record Scale(
                 128 * MIB,
                 Duration.ofMillis(300),
                 200,
-                192 * MIB,
-                50_000,
                 1024 * MIB);
     }
 
-    /// The scale for which targets are defined. It has many short rounds, so that a disturbance
-    /// spoils few.
+    /// The default. It has many short rounds, so that a disturbance spoils few.
     static Scale full() {
         return new Scale(
                 "full",
@@ -84,8 +73,6 @@ record Scale(
                 256 * MIB,
                 Duration.ofMillis(500),
                 400,
-                512 * MIB,
-                100_000,
                 4096 * MIB);
     }
 
@@ -98,8 +85,6 @@ record Scale(
                 appendBytes,
                 syncTime,
                 syncedAppends,
-                readBytes,
-                randomReads,
                 openBytes,
                 rest);
     }
@@ -114,8 +99,6 @@ record Scale(
                 appendBytes,
                 syncTime.multipliedBy(factor),
                 syncedAppends,
-                readBytes,
-                randomReads,
                 openBytes,
                 rest);
     }
@@ -131,8 +114,6 @@ record Scale(
                 appendBytes,
                 syncTime.dividedBy(SLICES),
                 syncedAppends / 2,
-                readBytes,
-                randomReads,
                 openBytes,
                 rest);
     }
@@ -144,7 +125,6 @@ record Scale(
 
     /// The most disk space used at any time.
     long diskBytes() {
-        return Math.max(openBytes + openBytes / 8, Math.max(2 * appendBytes, 2 * readBytes))
-                + 4 * segmentBytes;
+        return Math.max(openBytes + openBytes / 8, 2 * appendBytes) + 4 * segmentBytes;
     }
 }

@@ -39,7 +39,6 @@ final class StalledConsumers implements Measurement {
                                     + " for all it can get and stops reading",
                             "MiB",
                             Samples.of(batches),
-                            Threshold.atMost(4),
                             details));
         }
     }

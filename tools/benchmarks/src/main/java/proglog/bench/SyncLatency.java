@@ -55,7 +55,6 @@ final class SyncLatency implements Measurement {
                         + " sync",
                 "ratio",
                 rounds.ratios(Rounds.OURS, Rounds.RAW),
-                Threshold.atMost(1.3),
                 details);
     }
 

@@ -98,7 +98,6 @@ final class TelemetryCost implements Measurement {
                         what + ", telemetry off, over that of a server without",
                         "ratio",
                         turns.ratios(OFF, NONE),
-                        Threshold.atMost(1.03),
                         Map.of(
                                 "micros", turns.median(OFF),
                                 "withoutMicros", turns.median(NONE),
@@ -108,7 +107,6 @@ final class TelemetryCost implements Measurement {
                         "the same, telemetry on",
                         "ratio",
                         turns.ratios(ON, NONE),
-                        Threshold.atMost(1.10),
                         Map.of("micros", turns.median(ON))));
     }
 }

@@ -52,7 +52,6 @@ final class UnaryProduce implements Measurement {
                         + " plus that of a raw write and sync",
                 "ratio",
                 turns.samples(row -> row[OURS] / (row[ECHO] + row[SYNC])),
-                Threshold.atMost(1.2),
                 Map.of(
                         "p50Micros", turns.median(OURS),
                         "echoP50Micros", turns.median(ECHO),

@@ -29,7 +29,7 @@ class ClusterBenchTest {
     private static final List<String> QUICK =
             List.of("-XX:TieredStopAtLevel=1", "-XX:-UseG1GC", "-XX:+UseSerialGC");
 
-    // Without the better compiler, heartbeats wait for seconds while batches are encrypted.
+    // Without C2, heartbeats wait for seconds while batches are encrypted.
     private static final List<String> PATIENT = List.of("--election-timeout", "4s");
 
     // That every figure is there, not how fast anything is.
@@ -42,8 +42,6 @@ class ClusterBenchTest {
                     1024 * KIB,
                     Duration.ofMillis(20),
                     5,
-                    1024 * KIB,
-                    200,
                     1024 * KIB,
                     Duration.ofMillis(20));
 
@@ -76,9 +74,11 @@ class ClusterBenchTest {
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-    private final ClusterBench bench = new ClusterBench();
     private final CommandLine command =
-            new CommandLine(bench).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+            new ClusterBench(Optional.empty())
+                    .commandLine()
+                    .setOut(new PrintWriter(out))
+                    .setErr(new PrintWriter(err));
 
     @Test
     void helpHasExamples() {
@@ -86,7 +86,7 @@ class ClusterBenchTest {
 
         assertThat(out.toString())
                 .contains("--only=NAME", "failover-tuned", "--jfr=DIR")
-                .contains("proglog bench cluster --quick\n", "Exit code: 0; with --check 1");
+                .contains("proglog bench cluster --quick\n", "Exit codes:");
     }
 
     @Test
@@ -99,7 +99,6 @@ class ClusterBenchTest {
     @Test
     @Timeout(900) // it has nine measurements, and restarts nodes
     void measuresEveryFigureAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
-        command.parseArgs("--dir", directory.toString(), "--only", String.join(",", MEASURED));
         List<List<String>> options = new ArrayList<>();
         List<Figure> figures;
         try (Scratch scratch = Scratch.create(directory, 0);
@@ -111,12 +110,9 @@ class ClusterBenchTest {
                                     Main.class,
                                     PATIENT,
                                     cluster ->
-                                            bench.bench(new OneForAll(cluster, bare, options))
-                                                    .measure(
-                                                            TINY,
-                                                            new StatusLine(
-                                                                    new PrintWriter(err), false))
-                                                    .figures());
+                                            measure(
+                                                    new OneForAll(cluster, bare, options),
+                                                    directory));
         }
 
         assertThat(figures).extracting(Figure::name).containsExactly(FIGURES.split("\\s+"));
@@ -128,6 +124,14 @@ class ClusterBenchTest {
                 });
         assertThat(options).contains(List.of("--election-timeout", "300"));
         assertThat(directory).isEmptyDirectory();
+    }
+
+    private List<Figure> measure(ClusterProvider clusters, Path directory)
+            throws IOException, InterruptedException {
+        ClusterBench bench = new ClusterBench(Optional.of(clusters));
+        bench.commandLine()
+                .parseArgs("--dir", directory.toString(), "--only", String.join(",", MEASURED));
+        return bench.measure(TINY, new StatusLine(new PrintWriter(err), false)).figures();
     }
 
     // The first node writes a class data archive when it stops; with it, other nodes start in half

@@ -19,7 +19,7 @@ class CompareBenchTest {
 
     // That every figure is there, not how fast anything is.
     private static final Scale TINY =
-            new Scale("tiny", 1, Duration.ofMillis(10), 1, 1, Duration.ofMillis(50), 5, 1, 1, 1);
+            new Scale("tiny", 1, Duration.ofMillis(10), 1, 1, Duration.ofMillis(50), 5, 1);
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

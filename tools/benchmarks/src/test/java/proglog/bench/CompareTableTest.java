@@ -41,14 +41,11 @@ class CompareTableTest {
     }
 
     @Test
-    void hasALineForEachSystemUnderEachQuestion() {
+    void hasARowForEachLoadAndAColumnForEachSystem() {
         assertThat(CompareTable.markdown(REPORT))
-                .contains(
-                        "| one by one: p50 (less is better) | `ours` | **900** µs | 800 – 950 |"
-                                + "  |  | yes |\n")
-                .contains(
-                        "|  | `kafka` | **1,800** µs | 1,500 – 2,100 | **0.50** | 0.40 – 0.60 |"
-                                + " no |\n");
+                .contains("| load | `ours` | `kafka` |\n|---|---:|---:|\n")
+                .contains("| one by one: p50 (µs, less is better) | 900 | 1,800 |\n")
+                .contains("| one by one: p50 (µs, less is better) | 800 – 950 | 1,500 – 2,100 |\n");
     }
 
     @Test

@@ -89,7 +89,7 @@ class LoadComparisonTest {
     }
 
     private static Scale rounds(int rounds) {
-        return new Scale("tiny", rounds, Duration.ZERO, 1, 1, Duration.ofMillis(1), 1, 1, 1, 1);
+        return new Scale("tiny", rounds, Duration.ZERO, 1, 1, Duration.ofMillis(1), 1, 1);
     }
 
     /// Is always equally fast; falls when that is negative.

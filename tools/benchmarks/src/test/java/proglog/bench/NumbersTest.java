@@ -2,7 +2,6 @@ package proglog.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,15 +25,5 @@ class NumbersTest {
     @CsvSource({"0.08297111,0.08297", "19812345,19810000", "0,0", "-12.3456,-12.35"})
     void roundsToFourDigits(double value, double expected) {
         assertThat(Numbers.round(value)).isEqualTo(expected);
-    }
-
-    @Test
-    void aTargetIsMetAtItsBound() {
-        assertThat(Threshold.atLeast(0.6).isMetBy(0.6)).isTrue();
-        assertThat(Threshold.atLeast(0.6).isMetBy(0.59)).isFalse();
-        assertThat(Threshold.atMost(5).isMetBy(5)).isTrue();
-        assertThat(Threshold.atMost(5).isMetBy(5.01)).isFalse();
-        assertThat(Threshold.atMost(5)).hasToString("≤ 5");
-        assertThat(Threshold.atLeast(0.6)).hasToString("≥ 0.60");
     }
 }

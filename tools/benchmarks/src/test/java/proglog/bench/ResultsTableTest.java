@@ -17,36 +17,23 @@ class ResultsTableTest {
     private static final MachineInfo MACHINE =
             new MachineInfo(4, 2048, 0.25, "a JVM", "an OS", "a file system");
 
-    private final BenchReport report = report("append", Threshold.atLeast(0.6));
+    private final BenchReport report = report("storage");
 
     @Test
     void hasALineForEachFigure() {
         assertThat(ResultsTable.markdown(report))
                 .contains("Commit `c0ffee`, scale *full*, on 4 cores, 2,048 MiB of memory")
-                .contains(
-                        "| `append` | how fast? | **0.70** ratio | 0.50 – 0.90 | ≥ 0.60 | met |\n")
-                .contains("| `append` | recordsPerSecond 1,235 |\n");
+                .endsWith("| `append` | how fast? | **0.70** ratio | 0.50 – 0.90 |\n");
     }
 
-    @Test
-    void saysWhatWasMissed() {
-        assertThat(ResultsTable.markdown(report("append", Threshold.atLeast(0.8))))
-                .contains("| ≥ 0.80 | **missed** |");
-    }
-
-    @Test
-    void saysNothingOfAFigureWithoutTarget() {
-        assertThat(ResultsTable.markdown(report("append", Threshold.none())))
-                .contains("0.90 | – |  |\n");
-    }
-
-    @Test
-    void replacesWhatIsBetweenTheMarks() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"storage", "rpc", "cluster"})
+    void replacesWhatIsBetweenTheMarks(String benchmark) throws Exception {
         String text = Files.readString(Path.of("../../docs/performance.md"));
 
-        String once = ResultsTable.replace(text, report);
+        String once = ResultsTable.replace(text, report(benchmark));
 
-        assertThat(ResultsTable.replace(once, report)).isEqualTo(once);
+        assertThat(ResultsTable.replace(once, report(benchmark))).isEqualTo(once);
         assertThat(once).startsWith("# How fast it is").contains("`c0ffee`").endsWith("end -->\n");
     }
 
@@ -57,24 +44,14 @@ class ResultsTableTest {
                 .hasMessageStartingWith("no place for the table: expected the lines <!-- begin");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"results.json", "results-rpc.json", "results-cluster.json"})
-    void thePublishedTableIsThatOfThePublishedReport(String file) throws Exception {
-        BenchReport published = BenchReport.parse(Files.readString(Path.of(file)));
-
-        assertThat(Files.readString(Path.of("../../docs/performance.md")))
-                .contains(ResultsTable.markdown(published));
-    }
-
-    private static BenchReport report(String name, Threshold target) {
+    private static BenchReport report(String benchmark) {
         Figure figure =
                 Figure.of(
-                        name,
+                        "append",
                         "how fast?",
                         "ratio",
                         Samples.of(0.5, 0.7, 0.9),
-                        target,
                         Map.of("recordsPerSecond", 1234.5678));
-        return BenchReport.of("storage", Scale.full(), "c0ffee", MACHINE, List.of(figure));
+        return BenchReport.of(benchmark, Scale.full(), "c0ffee", MACHINE, List.of(figure));
     }
 }

@@ -71,6 +71,6 @@ final class RoundsTest {
     }
 
     private static Scale scale(Duration timeBudget, int rounds) {
-        return new Scale("test", rounds, timeBudget, 1, 1, Duration.ZERO, 1, 1, 1, 1);
+        return new Scale("test", rounds, timeBudget, 1, 1, Duration.ZERO, 1, 1);
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 import proglog.grpc.StatusLine;
 
 /// The whole bench in very little time: that every figure is there, not how fast anything is.
@@ -24,8 +23,6 @@ class RpcBenchRunTest {
                     1024 * KIB,
                     Duration.ofMillis(20),
                     5,
-                    1024 * KIB,
-                    200,
                     1024 * KIB);
 
     @TempDir private Path directory = Path.of("");
@@ -33,11 +30,10 @@ class RpcBenchRunTest {
     @Test
     void measuresEveryFigureAndLeavesNothingBehind() throws Exception {
         RpcBench bench = new RpcBench();
-        new CommandLine(bench).parseArgs("--dir", directory.toString());
+        bench.commandLine().parseArgs("--dir", directory.toString());
         StringWriter terminal = new StringWriter();
 
-        BenchReport report =
-                bench.bench().measure(TINY, new StatusLine(new PrintWriter(terminal), true));
+        BenchReport report = bench.measure(TINY, new StatusLine(new PrintWriter(terminal), true));
 
         assertThat(report.benchmark()).isEqualTo("rpc");
         assertThat(report.figures())
@@ -53,7 +49,6 @@ class RpcBenchRunTest {
                         "stalled-consumer",
                         "idle-streams-memory",
                         "idle-streams-cpu",
-                        "access-list",
                         "telemetry-off-batched",
                         "telemetry-on-batched",
                         "telemetry-off-unary",
@@ -65,7 +60,7 @@ class RpcBenchRunTest {
                             .allSatisfy(detail -> assertThat(detail).isFinite());
                 });
         assertThat(BenchReport.parse(report.toJson())).isEqualTo(report);
-        assertThat(terminal.toString()).contains("[1/9] produce-batched");
+        assertThat(terminal.toString()).contains("[1/8] produce-batched");
         assertThat(directory).isEmptyDirectory();
     }
 }

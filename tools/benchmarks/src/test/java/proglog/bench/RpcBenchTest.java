@@ -12,9 +12,7 @@ class RpcBenchTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private final CommandLine command =
-            new CommandLine(new RpcBench())
-                    .setOut(new PrintWriter(out))
-                    .setErr(new PrintWriter(err));
+            new RpcBench().commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
 
     @Test
     void helpHasExamples() {
@@ -22,7 +20,7 @@ class RpcBenchTest {
 
         assertThat(out.toString())
                 .contains("--only=NAME", "produce-unary,", "stalled-consumer")
-                .contains("proglog bench rpc --quick\n", "Exit code: 0; with --check 1");
+                .contains("proglog bench rpc --quick\n", "Exit codes:");
     }
 
     @Test

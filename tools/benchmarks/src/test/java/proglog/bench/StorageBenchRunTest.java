@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 import proglog.grpc.StatusLine;
 
 /// The whole bench on very little data: that every figure is there, not how fast anything is.
@@ -24,8 +23,6 @@ class StorageBenchRunTest {
                     1024 * KIB,
                     Duration.ofMillis(20),
                     5,
-                    1024 * KIB,
-                    200,
                     1024 * KIB);
 
     @TempDir private Path directory = Path.of("");
@@ -33,24 +30,19 @@ class StorageBenchRunTest {
     @Test
     void measuresEveryFigureAndLeavesNothingBehind() throws Exception {
         StorageBench bench = new StorageBench();
-        new CommandLine(bench).parseArgs("--dir", directory.toString());
+        bench.commandLine().parseArgs("--dir", directory.toString());
         StringWriter terminal = new StringWriter();
 
-        BenchReport report =
-                bench.bench().measure(TINY, new StatusLine(new PrintWriter(terminal), true));
+        BenchReport report = bench.measure(TINY, new StatusLine(new PrintWriter(terminal), true));
 
         assertThat(report.figures())
                 .extracting(Figure::name)
                 .containsExactly(
                         "append-1-caller",
                         "append-4-callers",
-                        "append-allocation",
                         "group-commit-platform",
                         "group-commit-virtual",
                         "sync-latency",
-                        "sequential-read",
-                        "sequential-read-rate",
-                        "random-read",
                         "open-after-kill",
                         "heap-of-large-log");
         assertThat(report.figures())
@@ -61,7 +53,7 @@ class StorageBenchRunTest {
                 });
         assertThat(report.machine().cores()).isPositive();
         assertThat(BenchReport.parse(report.toJson())).isEqualTo(report);
-        assertThat(terminal.toString()).contains("[1/9] append-1").contains("[9/9] open");
+        assertThat(terminal.toString()).contains("[1/6] append-1").contains("[6/6] open");
         assertThat(directory).isEmptyDirectory();
     }
 }

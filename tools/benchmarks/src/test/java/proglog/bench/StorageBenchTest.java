@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,20 +22,20 @@ class StorageBenchTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private final CommandLine command =
-            new CommandLine(bench).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+            bench.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
 
     @Test
     void measuresInFullUnlessTold() {
         command.parseArgs();
 
-        assertThat(bench.bench().scale()).isEqualTo(Scale.full());
+        assertThat(bench.scale()).isEqualTo(Scale.full());
     }
 
     @Test
     void measuresLessWhenTold() {
         command.parseArgs("--quick", "--rounds", "2");
 
-        assertThat(bench.bench().scale()).isEqualTo(Scale.quick().withRounds(2));
+        assertThat(bench.scale()).isEqualTo(Scale.quick().withRounds(2));
     }
 
     @ParameterizedTest
@@ -57,8 +56,8 @@ class StorageBenchTest {
         assertThat(command.execute("--help")).isZero();
 
         assertThat(out.toString())
-                .contains("--only=NAME", "sequential-read,", "random-read")
-                .contains("proglog bench storage --quick\n", "Exit code: 0; with --check 1");
+                .contains("--only=NAME", "append-1,", "sync-latency")
+                .contains("proglog bench storage --quick\n", "Exit codes:");
     }
 
     @Test
@@ -78,29 +77,38 @@ class StorageBenchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.6,true,0", "0.6,false,0", "0.8,true,1", "0.8,false,0"})
-    void aMissedTargetFailsOnlyWhenItIsToBeChecked(double target, boolean check, int code)
-            throws Exception {
-        Figure figure =
-                Figure.of(
-                        "append",
-                        "how fast?",
-                        "ratio",
-                        Samples.of(0.7),
-                        Threshold.atLeast(target),
-                        Map.of());
-        BenchReport report =
-                BenchReport.of(
-                        "storage",
-                        Scale.full(),
-                        "c0ffee",
-                        MachineInfo.here(directory),
-                        List.of(figure));
-        Path json = Files.writeString(directory.resolve("report.json"), report.toJson());
+    @CsvSource({
+        "append-allocation,AppendBenchmark -prof gc",
+        "sequential-read,FollowBenchmark",
+        "random-read,ReadBenchmark"
+    })
+    void saysHowJmhMeasuresWhatItLeavesOut(String name, String arguments) {
+        assertThat(command.execute("--only", name, "--dir", directory.toString())).isZero();
 
-        String[] args = {"--from", json.toString(), "--check"};
+        assertThat(err.toString()).contains(name + " is left out", "bench jmh " + arguments);
+        assertThat(BenchReport.parse(out.toString()).figures()).isEmpty();
+    }
 
-        assertThat(command.execute(check ? args : new String[] {args[0], args[1]})).isEqualTo(code);
-        assertThat(BenchReport.parse(out.toString())).isEqualTo(report);
+    @Test
+    void readsAReportWithTargetsAndSaysThatItChecksNone() throws Exception {
+        Path json =
+                Files.writeString(
+                        directory.resolve("report.json"),
+                        """
+                        {"version": 1, "benchmark": "storage", "scale": "full", "commit": "c0ffee",
+                         "machine": {"cores": 4, "memoryMiB": 2048, "loadAverage": 0.25, "jvm": "a JVM",
+                                     "system": "an OS", "fileSystem": "ext4"},
+                         "pass": false,
+                         "figures": [{"name": "append", "question": "how fast?", "unit": "ratio",
+                                      "value": 0.7, "min": 0.5, "max": 0.9, "details": {}, "pass": false,
+                                      "target": {"relation": "AT_LEAST", "bound": 0.8}}]}
+                        """);
+
+        assertThat(command.execute("--from", json.toString(), "--check")).isZero();
+
+        assertThat(err.toString()).contains("--check does nothing");
+        assertThat(BenchReport.parse(out.toString()).figures())
+                .containsExactly(
+                        new Figure("append", "how fast?", "ratio", 0.7, 0.5, 0.9, Map.of()));
     }
 }
