@@ -12,7 +12,7 @@ import proglog.cli.ProcessControl;
 
 /// A child JVM that answers questions: one line on its standard input, one on its standard output.
 /// For one thread only.
-final class AskedProcess implements AutoCloseable {
+public final class AskedProcess implements AutoCloseable {
 
     private final String name;
     private final ProcessControl control;
@@ -27,7 +27,7 @@ final class AskedProcess implements AutoCloseable {
     }
 
     /// Starts `main` with these JVM flags and arguments.
-    static AskedProcess start(List<String> flags, Class<?> main, List<?> arguments)
+    public static AskedProcess start(List<String> flags, Class<?> main, List<?> arguments)
             throws IOException {
         List<String> command = new ArrayList<>();
         command.add(BenchProcess.java());
@@ -38,13 +38,13 @@ final class AskedProcess implements AutoCloseable {
     }
 
     /// Sends a question, and returns the answer.
-    String ask(Object... words) throws IOException {
+    public String ask(Object... words) throws IOException {
         questions.println(Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ")));
         return answer();
     }
 
     /// The next line of its output.
-    String answer() throws IOException {
+    public String answer() throws IOException {
         String line = answers.readLine();
         if (line == null) {
             throw new ServerEndedException(name + " ended before it answered");

@@ -24,7 +24,7 @@ import proglog.grpc.StatusLine;
         sortOptions = false,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:measured", "2:the options are wrong, or nothing could be measured"})
-abstract class Bench implements Callable<Integer> {
+public abstract class Bench implements Callable<Integer> {
 
     private final String name;
     private final int nodes;

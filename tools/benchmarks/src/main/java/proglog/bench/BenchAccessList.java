@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import proglog.security.CasbinAuthorizer;
 
 /// Writes access lists, `model.conf` and `policy.csv`, into a directory.
-final class BenchAccessList {
+public final class BenchAccessList {
 
     private static final String MODEL =
             """
@@ -25,7 +25,7 @@ final class BenchAccessList {
     private BenchAccessList() {}
 
     /// The client `root` may do everything.
-    static void writeForRoot(Path directory) throws IOException {
+    public static void writeForRoot(Path directory) throws IOException {
         write(
                 directory,
                 """
@@ -36,7 +36,7 @@ final class BenchAccessList {
     }
 
     /// Opens a new access list by which `subject-0` and so on may produce, `count` of them.
-    static CasbinAuthorizer open(Path directory, int count) throws IOException {
+    public static CasbinAuthorizer open(Path directory, int count) throws IOException {
         write(
                 directory,
                 IntStream.range(0, count)

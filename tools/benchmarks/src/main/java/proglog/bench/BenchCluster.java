@@ -13,7 +13,7 @@ import proglog.bench.others.Await;
 import proglog.v1.LogGrpc;
 
 /// Three nodes of one cluster, each in its own process. For one thread only.
-final class BenchCluster implements AutoCloseable {
+public final class BenchCluster implements AutoCloseable {
 
     static final int NODES = 3;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -28,13 +28,13 @@ final class BenchCluster implements AutoCloseable {
 
     /// Starts a cluster in a new `directory`, with nodes that run `main` with these additional
     /// options. Returns when all nodes have a vote and an append has succeeded.
-    static BenchCluster start(Path directory, Class<?> main, List<String> options)
+    public static BenchCluster start(Path directory, Class<?> main, List<String> options)
             throws IOException, InterruptedException {
         return start(directory, List.of(), main, options);
     }
 
     /// The same with additional JVM flags.
-    static BenchCluster start(
+    public static BenchCluster start(
             Path directory, List<String> flags, Class<?> main, List<String> options)
             throws IOException, InterruptedException {
         BenchAccessList.writeForRoot(Files.createDirectories(directory));
@@ -102,23 +102,23 @@ final class BenchCluster implements AutoCloseable {
         var _ = LogGrpc.newBlockingStub(leader().channel()).produce(Requests.one());
     }
 
-    List<BenchNode> nodes() {
+    public List<BenchNode> nodes() {
         return nodes;
     }
 
     /// The address of the cluster for chapter 9's client.
-    String target() {
+    public String target() {
         return nodes.stream()
                 .map(node -> "127.0.0.1:" + node.port())
                 .collect(Collectors.joining(",", "proglog:///", ""));
     }
 
-    ChannelCredentials client() {
+    public ChannelCredentials client() {
         return tls.client();
     }
 
     /// The leader; waits until there is one.
-    BenchNode leader() throws IOException, InterruptedException {
+    public BenchNode leader() throws IOException, InterruptedException {
         List<BenchNode> found = new ArrayList<>();
         Await.until(
                 "a node that leads",
@@ -142,7 +142,7 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /// Waits until all nodes have all records.
-    void awaitEqual() throws IOException, InterruptedException {
+    public void awaitEqual() throws IOException, InterruptedException {
         long next = leader().next();
         for (BenchNode node : nodes) {
             Await.until(
@@ -174,7 +174,7 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /// The process ids of the nodes.
-    List<Long> pids() {
+    public List<Long> pids() {
         return nodes().stream().map(node -> node.process().control().pid()).toList();
     }
 

@@ -24,7 +24,7 @@ import proglog.v1.ProduceRequest;
 
 /// A node of the measured cluster: a process of `./proglog run ch08`, and a channel to it. For one
 /// thread only, the channel for many.
-final class BenchNode implements AutoCloseable {
+public final class BenchNode implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -86,7 +86,7 @@ final class BenchNode implements AutoCloseable {
     }
 
     /// Restarts the node after [#kill] or [#stop].
-    void restart() throws IOException {
+    public void restart() throws IOException {
         process = BenchProcess.start(output, flags, main, arguments);
         channel = Channels.open(address, client);
     }
@@ -104,7 +104,7 @@ final class BenchNode implements AutoCloseable {
         return channel;
     }
 
-    BenchProcess process() {
+    public BenchProcess process() {
         return process;
     }
 
@@ -184,7 +184,7 @@ final class BenchNode implements AutoCloseable {
         }
     }
 
-    void kill() {
+    public void kill() {
         process.kill();
         channel.shutdownNow();
     }

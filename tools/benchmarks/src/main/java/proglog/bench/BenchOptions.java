@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
 /// The options that every benchmark takes. picocli writes the fields.
-final class BenchOptions {
+public final class BenchOptions {
 
     private static final int MAX_ROUNDS = 1_000;
 
@@ -70,7 +70,7 @@ final class BenchOptions {
     }
 
     /// Refuses the command line unless all that `option` has `asked` for is `known`.
-    void requireKnown(String option, List<String> asked, Collection<String> known) {
+    public void requireKnown(String option, List<String> asked, Collection<String> known) {
         for (String each : asked) {
             if (!known.contains(each)) {
                 throw new ParameterException(
@@ -81,23 +81,23 @@ final class BenchOptions {
         }
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
-    Optional<Path> json() {
+    public Optional<Path> json() {
         return json;
     }
 
-    Optional<Path> from() {
+    public Optional<Path> from() {
         return from;
     }
 
-    Optional<Path> results() {
+    public Optional<Path> results() {
         return results;
     }
 
-    Scale scale() {
+    public Scale scale() {
         if (rounds.isPresent() && (rounds.get() < 1 || rounds.get() > MAX_ROUNDS)) {
             throw new ParameterException(
                     command.commandLine(),

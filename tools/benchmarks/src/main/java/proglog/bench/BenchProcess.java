@@ -11,10 +11,10 @@ import java.util.List;
 import proglog.cli.ProcessControl;
 
 /// A child JVM that runs one node, by default with a heap of 256 MiB at most. For one thread only.
-final class BenchProcess implements AutoCloseable {
+public final class BenchProcess implements AutoCloseable {
 
     /// The JVM flags of every measured node.
-    static final List<String> FLAGS =
+    public static final List<String> FLAGS =
             List.of(
                     "-Xmx256m",
                     "-XX:+UseG1GC",
@@ -40,7 +40,7 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// Starts `main` with additional JVM flags, and appends its output to the file `output`.
-    static BenchProcess start(
+    public static BenchProcess start(
             File output, List<String> flags, Class<?> main, List<String> arguments)
             throws IOException {
         String classPath = System.getProperty("java.class.path");
@@ -48,7 +48,7 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// The same with another class path.
-    static BenchProcess start(
+    public static BenchProcess start(
             File output,
             List<String> flags,
             String classPath,
@@ -61,7 +61,7 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// The command that starts `main`.
-    static List<String> command(
+    public static List<String> command(
             List<String> flags, String classPath, Class<?> main, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(java());
@@ -74,7 +74,7 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// Starts `command` with pipes for standard input and output.
-    static Process start(List<String> command) throws IOException {
+    public static Process start(List<String> command) throws IOException {
         return start(command, Redirect.PIPE, Redirect.INHERIT);
     }
 
@@ -88,7 +88,7 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// The start time of a JVM that only prints its version, in milliseconds.
-    static double emptyMillis() throws IOException, InterruptedException {
+    public static double emptyMillis() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(java());
         command.addAll(FLAGS);
@@ -104,17 +104,17 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// Controls the process.
-    ProcessControl control() {
+    public ProcessControl control() {
         return control;
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return control.isAlive();
     }
 
     /// The highest resident memory so far, as reported by Linux, including mapped files; 0 on other
     /// systems.
-    double peakResidentMiB() throws IOException {
+    public double peakResidentMiB() throws IOException {
         Path status = Path.of("/proc", String.valueOf(control.pid()), "status");
         if (!Files.exists(status)) {
             return 0;
@@ -128,13 +128,13 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// Starts a flight recording, which ends with the process or with [#endRecording].
-    void record(Path file) throws IOException, InterruptedException {
+    public void record(Path file) throws IOException, InterruptedException {
         jcmd("JFR.start", "name=bench", "settings=profile", "filename=" + file.toAbsolutePath());
     }
 
     /// Starts a flight recording of nothing but the calls of `methods`, each written
     /// `class::method`.
-    void trace(Path file, List<String> methods) throws IOException, InterruptedException {
+    public void trace(Path file, List<String> methods) throws IOException, InterruptedException {
         jcmd(
                 "JFR.start",
                 "name=bench",
@@ -145,7 +145,7 @@ final class BenchProcess implements AutoCloseable {
                 "filename=" + file.toAbsolutePath());
     }
 
-    void endRecording() throws IOException, InterruptedException {
+    public void endRecording() throws IOException, InterruptedException {
         jcmd("JFR.stop", "name=bench");
     }
 
@@ -162,12 +162,12 @@ final class BenchProcess implements AutoCloseable {
     }
 
     /// Kills the process with SIGKILL.
-    void kill() {
+    public void kill() {
         control.kill();
     }
 
     /// Stops the process with SIGTERM, and kills it if that takes too long.
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         var _ = control.stop(STOP_TIMEOUT);
     }
 

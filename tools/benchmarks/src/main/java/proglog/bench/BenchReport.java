@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param commit of the sources, with "-dirty" behind it when they were changed
 /// @param machine it ran on
 /// @param figures all that was measured
-record BenchReport(
+public record BenchReport(
         int version,
         String benchmark,
         String scale,
@@ -34,7 +34,7 @@ record BenchReport(
                 VERSION, benchmark, scale.name(), commit, machine, List.copyOf(figures));
     }
 
-    static BenchReport parse(String json) {
+    public static BenchReport parse(String json) {
         BenchReport report = JSON.readValue(json, BenchReport.class);
         if (report.version < 1 || report.version > VERSION) {
             throw new IllegalArgumentException(
@@ -44,7 +44,7 @@ record BenchReport(
         return report;
     }
 
-    String toJson() {
+    public String toJson() {
         return JSON.writeValueAsString(this);
     }
 }

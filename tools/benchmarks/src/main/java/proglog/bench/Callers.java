@@ -10,17 +10,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /// Concurrent callers, each on its own virtual thread.
-final class Callers {
+public final class Callers {
 
     private Callers() {}
 
     @FunctionalInterface
-    interface Call {
+    public interface Call {
         void make() throws IOException, InterruptedException;
     }
 
     /// Lets `callers` callers repeat `call` for `duration`; returns the number of calls per second.
-    static double rate(int callers, Duration duration, Call call)
+    public static double rate(int callers, Duration duration, Call call)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
         long end = start + duration.toNanos();

@@ -8,7 +8,7 @@ import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /// Connections to servers on this machine.
-final class Channels {
+public final class Channels {
 
     private Channels() {}
 
@@ -16,7 +16,7 @@ final class Channels {
         return open(address, InsecureChannelCredentials.create());
     }
 
-    static ManagedChannel open(SocketAddress address, ChannelCredentials credentials) {
+    public static ManagedChannel open(SocketAddress address, ChannelCredentials credentials) {
         return NettyChannelBuilder.forAddress(address, credentials).build();
     }
 

@@ -14,7 +14,7 @@ import proglog.v1.LogGrpc;
 import proglog.v1.RecordBatch;
 
 /// Counts the records of a ConsumeStream. gRPC calls it from one thread at a time.
-final class ConsumeLoad extends ClientCall.Listener<ConsumeResponse> {
+public final class ConsumeLoad extends ClientCall.Listener<ConsumeResponse> {
 
     private static final int REQUESTED = 8;
 
@@ -28,7 +28,8 @@ final class ConsumeLoad extends ClientCall.Listener<ConsumeResponse> {
     }
 
     /// Reads `records` records; returns how many arrived per second.
-    static double rate(Channel channel, long records) throws IOException, InterruptedException {
+    public static double rate(Channel channel, long records)
+            throws IOException, InterruptedException {
         long start = System.nanoTime();
         ConsumeLoad load =
                 new ConsumeLoad(

@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param min the smallest of the rounds
 /// @param max the largest of the rounds
 /// @param details what else was measured, the unit in each name
-record Figure(
+public record Figure(
         String name,
         String question,
         String unit,
@@ -21,7 +21,7 @@ record Figure(
         double max,
         Map<String, Double> details) {
 
-    static Figure of(
+    public static Figure of(
             String name,
             String question,
             String unit,

@@ -12,10 +12,10 @@ import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
 /// Credentials for mutual TLS between a client and a server on this machine.
-record LoopbackTls(MutualTls serverFiles, MutualTls clientFiles) implements AutoCloseable {
+public record LoopbackTls(MutualTls serverFiles, MutualTls clientFiles) implements AutoCloseable {
 
     /// Makes an authority and certificates in a new `directory`.
-    static LoopbackTls create(Path directory) throws IOException {
+    public static LoopbackTls create(Path directory) throws IOException {
         StringWriter said = new StringWriter();
         CommandLine certs =
                 CertsCommand.commandLine()
@@ -33,7 +33,7 @@ record LoopbackTls(MutualTls serverFiles, MutualTls clientFiles) implements Auto
         return serverFiles.server();
     }
 
-    ChannelCredentials client() {
+    public ChannelCredentials client() {
         return clientFiles.client();
     }
 

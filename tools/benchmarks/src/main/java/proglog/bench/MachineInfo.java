@@ -14,7 +14,7 @@ import java.util.Locale;
 /// @param jvm its name and version
 /// @param system the operating system and its version
 /// @param fileSystem the type of the one that is written to
-record MachineInfo(
+public record MachineInfo(
         int cores,
         long memoryMiB,
         double loadAverage,
@@ -22,7 +22,7 @@ record MachineInfo(
         String system,
         String fileSystem) {
 
-    static MachineInfo here(Path directory) throws IOException {
+    public static MachineInfo here(Path directory) throws IOException {
         var system =
                 ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
         return new MachineInfo(
@@ -39,7 +39,7 @@ record MachineInfo(
     }
 
     /// Where figures of `commit` at `scale` come from, as a sentence above their table.
-    String origin(String commit, String scale) {
+    public String origin(String commit, String scale) {
         return String.format(
                 Locale.ROOT,
                 "Commit `%s`, scale *%s*, on %s cores, %,d MiB of memory, %s, %s, %s; load"

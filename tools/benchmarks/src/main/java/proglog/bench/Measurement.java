@@ -5,7 +5,7 @@ import java.util.List;
 
 /// Something that is measured, with all its files in the scratch directory.
 @FunctionalInterface
-interface Measurement {
+public interface Measurement {
 
     List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException;
 }

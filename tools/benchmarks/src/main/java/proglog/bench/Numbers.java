@@ -5,11 +5,11 @@ import java.math.MathContext;
 import java.util.Locale;
 
 /// Writes numbers for people: three digits that count, thousands apart.
-final class Numbers {
+public final class Numbers {
 
     private Numbers() {}
 
-    static String show(double value) {
+    public static String show(double value) {
         double size = Math.abs(value);
         if (size >= 100 || value == Math.rint(value)) {
             return String.format(Locale.ROOT, "%,.0f", value);
@@ -18,7 +18,7 @@ final class Numbers {
     }
 
     /// A finite `value` with four digits: more mean nothing.
-    static double round(double value) {
+    public static double round(double value) {
         return new BigDecimal(value).round(new MathContext(4)).doubleValue();
     }
 }

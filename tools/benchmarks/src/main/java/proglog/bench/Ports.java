@@ -10,12 +10,12 @@ import proglog.cli.FreePorts;
 /// @param gossip for discovery
 /// @param raft for consensus
 /// @param admin for operators
-record Ports(int rpc, int gossip, int raft, int admin) {
+public record Ports(int rpc, int gossip, int raft, int admin) {
 
     private static final int EACH = 4;
 
     /// Ports for `nodes` nodes, all free at the moment.
-    static List<Ports> free(int nodes) {
+    public static List<Ports> free(int nodes) {
         List<Integer> row = FreePorts.row(EACH * nodes);
         List<Ports> ports = new ArrayList<>();
         for (int i = 0; i < row.size(); i += EACH) {

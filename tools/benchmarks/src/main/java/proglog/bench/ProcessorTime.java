@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// The processor time of processes.
-final class ProcessorTime {
+public final class ProcessorTime {
 
     private ProcessorTime() {}
 
     /// The total of these processes since their start, as far as the system reports it.
-    static Duration of(List<Long> processes) {
+    public static Duration of(List<Long> processes) {
         return processes.stream()
                 .map(ProcessHandle::of)
                 .flatMap(Optional::stream)

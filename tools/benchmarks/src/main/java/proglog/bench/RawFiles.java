@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The raw limit: the same bytes written by the file system without a log.
-final class RawFiles {
+public final class RawFiles {
 
     private RawFiles() {}
 
     /// Writes `total` bytes, `chunkBytes` at once, into files of `fileBytes` that are synced when
     /// they are full; returns bytes a second.
-    static double write(Path directory, int chunkBytes, long fileBytes, long total)
+    public static double write(Path directory, int chunkBytes, long fileBytes, long total)
             throws IOException {
         Files.createDirectory(directory);
         ByteBuffer chunk = direct(chunkBytes);
@@ -39,7 +39,8 @@ final class RawFiles {
     }
 
     /// Writes `bytes` and syncs, over and over; returns how often a second.
-    static double writeAndForce(Path directory, int bytes, Duration time) throws IOException {
+    public static double writeAndForce(Path directory, int bytes, Duration time)
+            throws IOException {
         Files.createDirectory(directory);
         ByteBuffer chunk = direct(bytes);
         try (FileChannel file = create(directory.resolve("raw"))) {
@@ -55,22 +56,22 @@ final class RawFiles {
     }
 
     /// The stores of a log, in order.
-    static List<Path> stores(Path directory) throws IOException {
+    public static List<Path> stores(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".store")).sorted().toList();
         }
     }
 
-    static FileChannel create(Path path) throws IOException {
+    public static FileChannel create(Path path) throws IOException {
         return FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
-    static ByteBuffer direct(int bytes) {
+    public static ByteBuffer direct(int bytes) {
         return ByteBuffer.allocateDirect(bytes).put(Workload.noise(bytes));
     }
 
     /// Writes all of `buffer`, whatever its position.
-    static int writeAll(FileChannel file, ByteBuffer buffer) throws IOException {
+    public static int writeAll(FileChannel file, ByteBuffer buffer) throws IOException {
         buffer.rewind();
         while (buffer.hasRemaining()) {
             file.write(buffer);
@@ -78,7 +79,7 @@ final class RawFiles {
         return buffer.limit();
     }
 
-    static double seconds(long startNanos) {
+    public static double seconds(long startNanos) {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 }

@@ -6,10 +6,10 @@ import proglog.v1.ProduceRequest;
 import proglog.v1.Record;
 
 /// The requests used by all measurements.
-final class Requests {
+public final class Requests {
 
     /// How many records a batch holds.
-    static final int BATCH_RECORDS = 1_000;
+    public static final int BATCH_RECORDS = 1_000;
 
     private static final int COMMAND_HEADER_BYTES = 29;
     private static final int RESPONSE_BYTES = 256 * 1024;
@@ -17,19 +17,19 @@ final class Requests {
     private Requests() {}
 
     /// One record of 100 bytes.
-    static ProduceRequest one() {
+    public static ProduceRequest one() {
         return ProduceRequest.newBuilder()
                 .setRecord(Record.newBuilder().setValue(value(0, Workload.RECORD_BYTES)))
                 .build();
     }
 
     /// A batch of records of 100 bytes.
-    static ProduceRequest batch(int records) {
+    public static ProduceRequest batch(int records) {
         return batch(records, Workload.RECORD_BYTES);
     }
 
     /// A batch of records of `recordBytes` bytes.
-    static ProduceRequest batch(int records, int recordBytes) {
+    public static ProduceRequest batch(int records, int recordBytes) {
         ProduceRequest.Builder request = ProduceRequest.newBuilder();
         for (int i = 0; i < records; i++) {
             request.addValues(value(i, recordBytes));
@@ -38,7 +38,7 @@ final class Requests {
     }
 
     /// The size of the Raft command for `batch`.
-    static int commandBytes(ProduceRequest batch) {
+    public static int commandBytes(ProduceRequest batch) {
         return COMMAND_HEADER_BYTES
                 + batch.getValuesList().stream().mapToInt(value -> 4 + value.size()).sum();
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /// Writes a report as a Markdown table into a file.
-final class ResultsTable {
+public final class ResultsTable {
 
     private static final String END = "<!-- end -->\n";
 
@@ -17,12 +17,12 @@ final class ResultsTable {
         Files.writeString(file, replace(Files.readString(file), report));
     }
 
-    static String replace(String text, BenchReport report) throws IOException {
+    public static String replace(String text, BenchReport report) throws IOException {
         return replace(text, report.benchmark(), markdown(report));
     }
 
     /// Replaces the table of this benchmark in `text`.
-    static String replace(String text, String benchmark, String table) throws IOException {
+    public static String replace(String text, String benchmark, String table) throws IOException {
         String mark = "<!-- begin: written by ./proglog bench %s -->\n".formatted(benchmark);
         int begin = text.indexOf(mark);
         int end = text.indexOf(END, begin);

@@ -9,26 +9,27 @@ import java.util.function.ToDoubleFunction;
 /// Several sides measured in turns, so that a disturbance affects all of them. Immutable.
 ///
 /// @param rows one for each round, with one number for each side
-record Rounds(List<double[]> rows) {
+public record Rounds(List<double[]> rows) {
 
     /// The sides of a comparison with the raw limit.
-    static final int OURS = 0;
+    public static final int OURS = 0;
 
-    static final int RAW = 1;
+    public static final int RAW = 1;
 
     private static final int MIN_ROUNDS = 3;
     private static final int WARM_UP_SHARE = 3;
 
     /// One side of a comparison.
     @FunctionalInterface
-    interface Side {
+    public interface Side {
 
         double measure() throws IOException, InterruptedException;
     }
 
     /// Warms up for a third of the scale's time budget, then measures as many rounds as the scale
     /// has. Each round starts with another side.
-    static Rounds afterWarmUp(Scale scale, Side... sides) throws IOException, InterruptedException {
+    public static Rounds afterWarmUp(Scale scale, Side... sides)
+            throws IOException, InterruptedException {
         Duration warmUp = scale.timeBudget().dividedBy(WARM_UP_SHARE);
         long start = System.nanoTime();
         do {
@@ -38,7 +39,7 @@ record Rounds(List<double[]> rows) {
     }
 
     /// The same after a single round to warm up.
-    static Rounds afterOneRound(Scale scale, Side... sides)
+    public static Rounds afterOneRound(Scale scale, Side... sides)
             throws IOException, InterruptedException {
         round(0, sides);
         return measure(scale, sides);
@@ -67,16 +68,16 @@ record Rounds(List<double[]> rows) {
     }
 
     /// One number for each round, computed from its row.
-    Samples samples(ToDoubleFunction<double[]> value) {
+    public Samples samples(ToDoubleFunction<double[]> value) {
         return Samples.of(rows, value);
     }
 
     /// One side over another, round by round.
-    Samples ratios(int side, int other) {
+    public Samples ratios(int side, int other) {
         return samples(row -> row[side] / row[other]);
     }
 
-    double median(int side) {
+    public double median(int side) {
         return samples(row -> row[side]).median();
     }
 }

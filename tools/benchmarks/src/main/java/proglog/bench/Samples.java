@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /// Numbers that were measured, in order of size. Immutable.
-final class Samples {
+public final class Samples {
 
     private final double[] sorted;
 
@@ -14,7 +14,7 @@ final class Samples {
     }
 
     /// At least one number.
-    static Samples of(double... values) {
+    public static Samples of(double... values) {
         if (values.length == 0) {
             throw new IllegalArgumentException("no samples");
         }
@@ -23,35 +23,35 @@ final class Samples {
         return new Samples(sorted);
     }
 
-    static Samples of(long... values) {
+    public static Samples of(long... values) {
         return of(Arrays.stream(values).asDoubleStream().toArray());
     }
 
-    static <T> Samples of(List<T> from, ToDoubleFunction<T> value) {
+    public static <T> Samples of(List<T> from, ToDoubleFunction<T> value) {
         return of(from.stream().mapToDouble(value).toArray());
     }
 
     /// The median of one value of each element.
-    static <T> double median(List<T> from, ToDoubleFunction<T> value) {
+    public static <T> double median(List<T> from, ToDoubleFunction<T> value) {
         return of(from, value).median();
     }
 
-    double min() {
+    public double min() {
         return sorted[0];
     }
 
-    double max() {
+    public double max() {
         return sorted[sorted.length - 1];
     }
 
     /// The middle one, or the mean of the two in the middle.
-    double median() {
+    public double median() {
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 
     /// The smallest sample that is not exceeded by `percent` of them.
-    double percentile(double percent) {
+    public double percentile(double percent) {
         if (percent <= 0 || percent > 100) {
             throw new IllegalArgumentException("percent is " + percent + ", must be in (0, 100]");
         }

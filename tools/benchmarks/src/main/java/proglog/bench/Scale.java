@@ -13,7 +13,7 @@ import java.time.Duration;
 /// @param syncedAppends how many appends of a single thread are timed in a round
 /// @param openBytes the size of the log that is opened after a kill
 /// @param rest pause of a producer after each send while other nodes restart
-record Scale(
+public record Scale(
         String name,
         int rounds,
         Duration timeBudget,
@@ -29,7 +29,7 @@ record Scale(
     private static final int WARM_UP = 3;
 
     /// Without a rest.
-    Scale(
+    public Scale(
             String name,
             int rounds,
             Duration timeBudget,
@@ -51,7 +51,7 @@ record Scale(
     }
 
     /// Less than a minute's worth.
-    static Scale quick() {
+    public static Scale quick() {
         return new Scale(
                 "quick",
                 7,
@@ -64,7 +64,7 @@ record Scale(
     }
 
     /// The default. It has many short rounds, so that a disturbance spoils few.
-    static Scale full() {
+    public static Scale full() {
         return new Scale(
                 "full",
                 21,
@@ -76,7 +76,7 @@ record Scale(
                 4096 * MIB);
     }
 
-    Scale withRounds(int rounds) {
+    public Scale withRounds(int rounds) {
         return new Scale(
                 name,
                 rounds,
@@ -90,7 +90,7 @@ record Scale(
     }
 
     /// The same with longer turns.
-    Scale withLongerTurns(int factor) {
+    public Scale withLongerTurns(int factor) {
         return new Scale(
                 name,
                 rounds,
@@ -105,7 +105,7 @@ record Scale(
 
     /// The same in more and shorter turns: a disturbance then affects neighbouring turns alike, so
     /// small differences show.
-    Scale inSlices() {
+    public Scale inSlices() {
         return new Scale(
                 name,
                 rounds * SLICES,
@@ -119,7 +119,7 @@ record Scale(
     }
 
     /// How long a system works before it is measured beside others.
-    Duration warmUp() {
+    public Duration warmUp() {
         return timeBudget.multipliedBy(WARM_UP);
     }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// A temporary directory for the files of a run. For one thread only.
-final class Scratch implements AutoCloseable {
+public final class Scratch implements AutoCloseable {
 
     private final Path directory;
     private final Thread atExit;
@@ -22,7 +22,7 @@ final class Scratch implements AutoCloseable {
     }
 
     /// Creates a directory in `parent`, which must have `bytes` of free space.
-    static Scratch create(Path parent, long bytes) throws IOException {
+    public static Scratch create(Path parent, long bytes) throws IOException {
         Files.createDirectories(parent);
         long free = Files.getFileStore(parent).getUsableSpace();
         if (free < bytes) {
@@ -39,12 +39,12 @@ final class Scratch implements AutoCloseable {
     }
 
     /// The path of a new directory, which does not exist yet.
-    Path next() {
+    public Path next() {
         return directory.resolve("d" + count++);
     }
 
     /// Deletes `path` with its contents, so that all rounds start alike.
-    static void delete(Path path) throws IOException {
+    public static void delete(Path path) throws IOException {
         if (!Files.exists(path)) {
             return;
         }

@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The commit of the measured sources.
-final class SourceCommit {
+public final class SourceCommit {
 
     private static final String UNKNOWN = "unknown";
 
     private SourceCommit() {}
 
     /// The commit, as `git describe` reports it for the directory of the running classes.
-    static String current() throws InterruptedException {
+    public static String current() throws InterruptedException {
         String classPath = System.getProperty("java.class.path", "");
         Path classes = Path.of(classPath.split(File.pathSeparator, -1)[0]);
         if (!Files.isDirectory(classes)) {

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 
 /// Sends the same message repeatedly on one stream with a window of unanswered messages. gRPC calls
 /// it from one thread at a time.
-final class StreamLoad<Q, A> extends ClientCall.Listener<A> {
+public final class StreamLoad<Q, A> extends ClientCall.Listener<A> {
 
     private static final int REQUESTED = 64;
     private static final Duration LONGEST = Duration.ofHours(1);
@@ -37,7 +37,7 @@ final class StreamLoad<Q, A> extends ClientCall.Listener<A> {
     }
 
     /// Sends for `duration`; returns the number of responses per second.
-    static <Q, A> double rate(
+    public static <Q, A> double rate(
             Channel channel,
             MethodDescriptor<Q, A> method,
             Q message,
@@ -48,7 +48,7 @@ final class StreamLoad<Q, A> extends ClientCall.Listener<A> {
     }
 
     /// Sends `count` messages; returns the number of responses per second.
-    static <Q, A> double send(
+    public static <Q, A> double send(
             Channel channel, MethodDescriptor<Q, A> method, Q message, int window, long count)
             throws IOException, InterruptedException {
         return run(channel, method, message, window, count, LONGEST);

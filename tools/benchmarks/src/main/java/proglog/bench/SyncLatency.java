@@ -15,7 +15,7 @@ import proglog.storage.SyncPolicy;
 
 /// How long one caller waits for one synced record, against a raw write and sync of as many bytes.
 /// For one thread only.
-final class SyncLatency implements Measurement {
+public final class SyncLatency implements Measurement {
 
     private final List<Samples> ours = new ArrayList<>();
     private final List<Samples> raws = new ArrayList<>();
@@ -59,7 +59,7 @@ final class SyncLatency implements Measurement {
     }
 
     /// How many bytes the log writes for one record.
-    static int bytesPerAppend(SegmentedLog log) {
+    public static int bytesPerAppend(SegmentedLog log) {
         long before = log.segments().getLast().bytes();
         log.append(Bytes.wrap(Workload.noise(Workload.RECORD_BYTES)));
         return (int) (log.segments().getLast().bytes() - before);
@@ -81,7 +81,7 @@ final class SyncLatency implements Measurement {
         return Samples.of(micros);
     }
 
-    static Samples raw(FileChannel file, ByteBuffer bytes, int count) throws IOException {
+    public static Samples raw(FileChannel file, ByteBuffer bytes, int count) throws IOException {
         double[] micros = new double[count];
         for (int i = 0; i < count; i++) {
             long start = System.nanoTime();

@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /// Repeats a request, each time after the response to the one before.
-final class UnaryLoad {
+public final class UnaryLoad {
 
     private UnaryLoad() {}
 
     /// How long each of `count` calls took, in microseconds.
-    static <Q, A> Samples micros(
+    public static <Q, A> Samples micros(
             Channel channel, MethodDescriptor<Q, A> method, Q request, int count) {
         double[] micros = new double[count];
         for (int i = 0; i < count; i++) {
@@ -28,7 +28,7 @@ final class UnaryLoad {
     }
 
     /// The same until `ended`, one call at least, with a `rest` after each.
-    static <Q, A> Samples microsUntil(
+    public static <Q, A> Samples microsUntil(
             AtomicBoolean ended,
             Duration rest,
             Channel channel,

@@ -12,31 +12,31 @@ import proglog.storage.SegmentedLogConfig;
 import proglog.storage.SyncPolicy;
 
 /// The records and logs used by all measurements.
-final class Workload {
+public final class Workload {
 
-    static final int RECORD_BYTES = 100;
+    public static final int RECORD_BYTES = 100;
 
     /// The size of a batch, and of a raw write.
-    static final int BATCH_BYTES = 64 * 1024;
+    public static final int BATCH_BYTES = 64 * 1024;
 
-    static final int BATCH_RECORDS = BATCH_BYTES / RECORD_BYTES;
+    public static final int BATCH_RECORDS = BATCH_BYTES / RECORD_BYTES;
 
     private static final int SEED = 42;
 
     private Workload() {}
 
     /// Incompressible bytes.
-    static byte[] noise(int count) {
+    public static byte[] noise(int count) {
         byte[] bytes = new byte[count];
         new Random(SEED).nextBytes(bytes);
         return bytes;
     }
 
-    static Batch batch() {
+    public static Batch batch() {
         return batch(BATCH_RECORDS);
     }
 
-    static Batch batch(int records) {
+    public static Batch batch(int records) {
         byte[] bytes = noise(records * RECORD_BYTES);
         List<Bytes> values = new ArrayList<>();
         for (int i = 0; i < records; i++) {
@@ -45,11 +45,11 @@ final class Workload {
         return Batch.of(values);
     }
 
-    static SegmentedLog open(Path directory, Scale scale, SyncPolicy sync) {
+    public static SegmentedLog open(Path directory, Scale scale, SyncPolicy sync) {
         return open(directory, scale.segmentBytes(), sync);
     }
 
-    static SegmentedLog open(Path directory, long segmentBytes, SyncPolicy sync) {
+    public static SegmentedLog open(Path directory, long segmentBytes, SyncPolicy sync) {
         SegmentedLogConfig config = SegmentedLogConfig.defaults();
         return SegmentedLog.open(
                 directory,
@@ -57,18 +57,18 @@ final class Workload {
     }
 
     /// A log that syncs every append and keeps only a few segments.
-    static SegmentedLog openBounded(Path directory) {
+    public static SegmentedLog openBounded(Path directory) {
         return SegmentedLog.open(directory, bounded());
     }
 
     /// The settings of [#openBounded].
-    static SegmentedLogConfig bounded() {
+    public static SegmentedLogConfig bounded() {
         SegmentedLogConfig config = SegmentedLogConfig.defaults();
         return config.withRetention(4 * config.maxStoreBytes(), SegmentedLogConfig.FOREVER);
     }
 
     /// Appends batches until the values have `bytes` in all.
-    static void fill(SegmentedLog log, long bytes) {
+    public static void fill(SegmentedLog log, long bytes) {
         Batch batch = batch();
         for (long done = 0; done < bytes; done += (long) BATCH_RECORDS * RECORD_BYTES) {
             log.append(batch, Deadline.never());

@@ -24,7 +24,8 @@ public final class Await {
     }
 
     /// Polls every 2 ms until `condition` holds, for a minute at most.
-    static void until(String what, Condition condition) throws IOException, InterruptedException {
+    public static void until(String what, Condition condition)
+            throws IOException, InterruptedException {
         until(what, TIMEOUT, condition);
     }
 
