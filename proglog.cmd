@@ -120,9 +120,9 @@ goto start
 
 :do_bench
 set "MODULE=tools\benchmarks"
-if "%~1"=="storage" set "MAIN=proglog.bench.StorageBench"
-if "%~1"=="rpc" set "MAIN=proglog.bench.RpcBench"
-if "%~1"=="cluster" set "MAIN=proglog.bench.ClusterBench"
+if "%~1"=="storage" set "MAIN=proglog.bench.storage.StorageBench"
+if "%~1"=="rpc" set "MAIN=proglog.bench.rpc.RpcBench"
+if "%~1"=="cluster" set "MAIN=proglog.bench.cluster.ClusterBench"
 if "%~1"=="jmh" set "MAIN=org.openjdk.jmh.Main"
 if not defined MAIN (
     >&2 echo proglog: which benchmark? One of: storage rpc cluster jmh

@@ -1,7 +1,7 @@
-/// Measures the logs against the raw limits of the same machine in the same run.
+/// What all benchmarks share: rounds, figures, reports and child processes. Each command of
+/// `./proglog bench` has a package below this one.
 ///
-/// Start with [StorageBench] and its list of [Measurement]s, each of which returns [Figure]s. The
-/// JMH classes answer one question each.
+/// Start with [Bench] and its list of [Measurement]s, each of which returns [Figure]s.
 @NullMarked
 package proglog.bench;
 

@@ -1,0 +1,146 @@
+package proglog.bench.compare;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import proglog.bench.Scale;
+import proglog.bench.compare.others.ComparedSystem;
+
+/// Runs one load on all systems in turns, so that a disturbance affects all of them. For one thread
+/// only.
+///
+/// Each round starts with another system. Before each turn all file systems are synced, so that no
+/// system pays for unsynced data of another one. A system that fails is left out; if ours fails,
+/// the comparison fails.
+final class LoadComparison {
+
+    private static final int MIN_ROUNDS = 3;
+    private static final int MIN_WARM_UP_ROUNDS = 2;
+    private static final int WARM_UP_SHARE = 3;
+
+    private final List<ComparedSystem> contenders; // ours first
+    private final ComparedLoad load;
+    private final Scale scale;
+    private final Map<String, List<double[]>> rounds = new LinkedHashMap<>(); // by system
+    private final Map<String, String> failures = new LinkedHashMap<>(); // by system
+
+    LoadComparison(List<ComparedSystem> contenders, ComparedLoad load, Scale scale) {
+        this.contenders = contenders;
+        this.load = load;
+        this.scale = scale;
+    }
+
+    /// Warms up all systems, then measures them in turns.
+    List<Comparison> run() throws IOException, InterruptedException {
+        for (ComparedSystem each : contenders) {
+            attempt(each, (contender, _) -> load.prepare().of(contender, scale));
+        }
+        switch (load.rounds()) {
+            case OFTEN -> {
+                warmUp();
+                long start = System.nanoTime();
+                for (int round = 0; round < scale.rounds() && isTime(round, start); round++) {
+                    round(round);
+                }
+            }
+            case SELDOM -> {
+                for (int round = 0;
+                        round < Math.clamp(scale.rounds() / 7, 1, MIN_ROUNDS);
+                        round++) {
+                    round(round);
+                }
+            }
+        }
+        return comparisons();
+    }
+
+    /// The failure of each system that was left out, by its name.
+    Map<String, String> failures() {
+        return failures;
+    }
+
+    private void warmUp() throws IOException, InterruptedException {
+        Duration time = scale.timeBudget().dividedBy(WARM_UP_SHARE);
+        long start = System.nanoTime();
+        for (int round = 0;
+                round < MIN_WARM_UP_ROUNDS || System.nanoTime() - start < time.toNanos();
+                round++) {
+            round(round);
+        }
+        rounds.clear();
+    }
+
+    private boolean isTime(int round, long start) {
+        return round < MIN_ROUNDS || System.nanoTime() - start < scale.timeBudget().toNanos();
+    }
+
+    private void round(int first) throws IOException, InterruptedException {
+        for (int i = 0; i < contenders.size(); i++) {
+            attempt(
+                    contenders.get((first + i) % contenders.size()),
+                    (contender, name) ->
+                            rounds.computeIfAbsent(name, _ -> new ArrayList<>())
+                                    .add(load.measure().of(contender, scale)));
+        }
+    }
+
+    @FunctionalInterface
+    private interface Turn {
+        void take(ComparedSystem contender, String name) throws IOException, InterruptedException;
+    }
+
+    private void attempt(ComparedSystem contender, Turn turn)
+            throws IOException, InterruptedException {
+        String name = contender.info().name();
+        if (failures.containsKey(name)) {
+            return;
+        }
+        syncFileSystems();
+        try {
+            turn.take(contender, name);
+        } catch (IOException failure) {
+            if (name.equals(ProglogSystem.NAME)) {
+                throw failure;
+            }
+            failures.put(name, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static void syncFileSystems() throws InterruptedException {
+        try {
+            new ProcessBuilder("sync").inheritIO().start().waitFor();
+        } catch (IOException _) {
+            // no such program: unsynced data of one system may slow down the next
+        }
+    }
+
+    private List<Comparison> comparisons() {
+        List<Comparison> all = new ArrayList<>();
+        for (int i = 0; i < load.questions().size(); i++) {
+            ComparedLoad.Question question = load.questions().get(i);
+            List<Comparison.Result> results = new ArrayList<>();
+            for (ComparedSystem contender : contenders) {
+                String name = contender.info().name();
+                if (!failures.containsKey(name)) {
+                    results.add(
+                            Comparison.Result.of(name, row(name, i), row(ProglogSystem.NAME, i)));
+                }
+            }
+            all.add(
+                    new Comparison(
+                            question.name(),
+                            question.text(),
+                            question.unit(),
+                            question.isLessBetter(),
+                            results));
+        }
+        return all;
+    }
+
+    private List<Double> row(String name, int number) {
+        return rounds.getOrDefault(name, List.of()).stream().map(row -> row[number]).toList();
+    }
+}

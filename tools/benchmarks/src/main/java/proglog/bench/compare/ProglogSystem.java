@@ -1,0 +1,120 @@
+package proglog.bench.compare;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import proglog.Bytes;
+import proglog.CommitLogException;
+import proglog.bench.RawFiles;
+import proglog.bench.cluster.BenchCluster;
+import proglog.bench.cluster.BenchNode;
+import proglog.bench.compare.others.AckCounter;
+import proglog.bench.compare.others.ComparedSystem;
+import proglog.bench.compare.others.SystemInfo;
+import proglog.loadbalance.Consumer;
+import proglog.loadbalance.Main;
+import proglog.loadbalance.Producer;
+import proglog.loadbalance.Proglog;
+
+/// Three processes of `./proglog run ch09`, asked by its client library. For one thread only.
+final class ProglogSystem implements ComparedSystem {
+
+    static final String NAME = "ours";
+
+    private static final int POLL_INTERVAL = 256; // at a clock that would cost more than a record
+
+    private static final List<String> HEAP = List.of("-Xms1G", "-Xmx1G"); // as Kafka has
+    private static final SystemInfo FACTS =
+            new SystemInfo(
+                    NAME,
+                    "these sources",
+                    "mutual TLS, as always; Kafka's heap of 1 GiB; the client's defaults",
+                    true,
+                    "the record, by 2 of 3 nodes at least");
+
+    private final BenchCluster cluster;
+    private final Proglog proglog;
+    private final Producer producer;
+
+    private ProglogSystem(BenchCluster cluster, Proglog proglog, Producer producer) {
+        this.cluster = cluster;
+        this.proglog = proglog;
+        this.producer = producer;
+    }
+
+    /// Starts the cluster in a new `directory`.
+    static ProglogSystem start(Path directory) throws IOException, InterruptedException {
+        BenchCluster cluster = BenchCluster.start(directory, HEAP, Main.class, List.of());
+        Proglog proglog = Proglog.connect(cluster.target(), cluster.client());
+        return new ProglogSystem(cluster, proglog, proglog.producer());
+    }
+
+    @Override
+    public SystemInfo info() {
+        return FACTS;
+    }
+
+    @Override
+    public double batchedRate(byte[] value, Duration time) throws IOException {
+        Bytes bytes = Bytes.wrap(value);
+        AckCounter acks = new AckCounter();
+        long end = System.nanoTime() + time.toNanos();
+        do {
+            var _ = producer.send(bytes).whenComplete((_, failure) -> acks.done(1, failure));
+        } while (System.nanoTime() - end < 0);
+        producer.flush();
+        return acks.rate();
+    }
+
+    @Override
+    public void append(byte[] value) throws IOException {
+        try {
+            var _ = proglog.log().append(Bytes.wrap(value));
+        } catch (CommitLogException failure) {
+            throw new IOException("an append failed", failure);
+        }
+    }
+
+    @Override
+    public double readRate(Duration time) throws InterruptedException {
+        long last = proglog.log().offsets().next();
+        long start = System.nanoTime();
+        long count = 0;
+        try (Consumer consumer = proglog.consumer(0)) {
+            while (count < last
+                    && (count % POLL_INTERVAL != 0 || System.nanoTime() - start < time.toNanos())) {
+                var _ = consumer.next();
+                count++;
+            }
+            return count / RawFiles.seconds(start);
+        }
+    }
+
+    @Override
+    public void killLeader() throws IOException, InterruptedException {
+        cluster.awaitEqual();
+        cluster.leader().kill();
+    }
+
+    @Override
+    public void restoreKilled() throws IOException, InterruptedException {
+        for (BenchNode node : cluster.nodes()) {
+            if (!node.process().isAlive()) {
+                node.restart();
+            }
+        }
+        cluster.awaitEqual();
+    }
+
+    @Override
+    public List<Long> processes() {
+        return cluster.pids();
+    }
+
+    @Override
+    public void close() {
+        proglog.close();
+        cluster.close();
+    }
+}

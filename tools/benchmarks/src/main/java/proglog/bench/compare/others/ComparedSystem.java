@@ -1,0 +1,36 @@
+package proglog.bench.compare.others;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/// A system that stores records on three nodes, in one configuration, with its own client. Many
+/// threads may append at once; the rest is for one thread.
+public interface ComparedSystem extends AutoCloseable {
+
+    /// Its name, settings and durability.
+    SystemInfo info();
+
+    /// Appends `value` repeatedly for `time`, without waiting for each response. Returns the number
+    /// of acknowledged records per second.
+    double batchedRate(byte[] value, Duration time) throws IOException, InterruptedException;
+
+    /// Appends `value`, and retries while there is no leader.
+    void append(byte[] value) throws IOException, InterruptedException;
+
+    /// Reads from the first record for `time`, or until the end. Returns the number of records per
+    /// second.
+    double readRate(Duration time) throws IOException, InterruptedException;
+
+    /// Kills the leader with SIGKILL.
+    void killLeader() throws IOException, InterruptedException;
+
+    /// Restarts the killed process; returns when it is in sync.
+    void restoreKilled() throws IOException, InterruptedException;
+
+    /// The process ids of its nodes.
+    List<Long> processes();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,125 @@
+package proglog.bench.compare.others;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import proglog.bench.ServerEndedException;
+
+/// Starts the other systems, and records why some cannot take part. For one thread only.
+public final class OtherSystems implements AutoCloseable {
+
+    private static final String KAFKA_SYNC = "kafka-sync";
+    private static final String KAFKA = "kafka";
+    private static final String ETCD = "etcd";
+    private static final String NATS_SYNC = "nats-sync";
+    private static final String NATS = "nats";
+
+    /// The names of all systems.
+    public static final List<String> NAMES = List.of(KAFKA_SYNC, KAFKA, ETCD, NATS_SYNC, NATS);
+
+    private final ServerPrograms programs;
+    private final Path directory;
+    private final Encryption encryption;
+    private final List<ComparedSystem> contenders = new ArrayList<>();
+    private final Map<String, String> absent = new LinkedHashMap<>();
+    private final List<KafkaCluster> kafka = new ArrayList<>(); // one, when there is any
+
+    private OtherSystems(ServerPrograms programs, Path directory, Encryption encryption) {
+        this.programs = programs;
+        this.directory = directory;
+        this.encryption = encryption;
+    }
+
+    /// Starts the systems in `names` that are available, with their files below `directory`.
+    public static OtherSystems start(
+            ServerPrograms programs, Path directory, Encryption encryption, Set<String> names)
+            throws InterruptedException {
+        OtherSystems others = new OtherSystems(programs, directory, encryption);
+        try {
+            others.startAll(names);
+            return others;
+        } catch (InterruptedException | RuntimeException e) {
+            others.close();
+            throw e;
+        }
+    }
+
+    private void startAll(Set<String> names) throws InterruptedException {
+        attempt(
+                names,
+                List.of(KAFKA_SYNC, KAFKA),
+                (wanted, home) -> {
+                    KafkaCluster cluster =
+                            KafkaCluster.start(
+                                    new KafkaPrograms(programs.kafka()), home, encryption);
+                    kafka.add(cluster);
+                    if (wanted.contains(KAFKA_SYNC)) {
+                        contenders.add(KafkaTopic.synced(cluster));
+                    }
+                    if (wanted.contains(KAFKA)) {
+                        contenders.add(KafkaTopic.standard(cluster));
+                    }
+                });
+        attempt(
+                names,
+                List.of(ETCD),
+                (_, home) -> contenders.add(EtcdLog.start(programs.etcd(), home, encryption)));
+        attempt(
+                names,
+                List.of(NATS_SYNC),
+                (_, home) -> contenders.add(NatsStream.synced(programs.nats(), home, encryption)));
+        attempt(
+                names,
+                List.of(NATS),
+                (_, home) ->
+                        contenders.add(NatsStream.standard(programs.nats(), home, encryption)));
+    }
+
+    @FunctionalInterface
+    private interface Start {
+        void of(List<String> names, Path home) throws IOException, InterruptedException;
+    }
+
+    private void attempt(Set<String> asked, List<String> ofOneSystem, Start start)
+            throws InterruptedException {
+        List<String> wanted = ofOneSystem.stream().filter(asked::contains).toList();
+        if (wanted.isEmpty()) {
+            return;
+        }
+        try {
+            try {
+                start.of(wanted, directory.resolve(wanted.getFirst()));
+            } catch (ServerEndedException _) { // another program took a port in the meantime
+                start.of(wanted, directory.resolve(wanted.getFirst() + "-again"));
+            }
+        } catch (IOException e) {
+            wanted.stream()
+                    .filter(name -> contenders.stream().noneMatch(each -> isOf(each, name)))
+                    .forEach(name -> absent.put(name, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static boolean isOf(ComparedSystem contender, String name) {
+        return contender.info().name().equals(name);
+    }
+
+    /// The running systems, in the order of [#NAMES].
+    public List<ComparedSystem> contenders() {
+        return List.copyOf(contenders);
+    }
+
+    /// The reason for each system that does not take part, by its name.
+    public Map<String, String> absent() {
+        return Map.copyOf(absent);
+    }
+
+    @Override
+    public void close() {
+        contenders.forEach(ComparedSystem::close);
+        kafka.forEach(KafkaCluster::close);
+    }
+}

@@ -1,7 +1,0 @@
-/// Clusters of Kafka, etcd and NATS on this machine, each with its own client.
-///
-/// Start with [ComparedSystem], the interface for all loads, then [OtherSystems].
-@NullMarked
-package proglog.bench.others;
-
-import org.jspecify.annotations.NullMarked;

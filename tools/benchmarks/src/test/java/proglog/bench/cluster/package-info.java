@@ -1,0 +1,5 @@
+/// Tests of `./proglog bench cluster`.
+@NullMarked
+package proglog.bench.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Tests of `./proglog bench compare`.
+@NullMarked
+package proglog.bench.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Tests of `./proglog bench rpc`.
+@NullMarked
+package proglog.bench.rpc;
+
+import org.jspecify.annotations.NullMarked;
