@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 /// members.
 record PublicApi(SequencedMap<String, Set<String>> byType) {
 
+    // The packages of the modules that are not published.
     private static final Set<String> NO_API =
-            Set.of("bench", "checks", "learn", "others", "suite", "torture", "examples");
+            Set.of("bench", "checks", "course", "learn", "suite", "torture", "examples");
 
     private static final Set<String> OF_EVERY_OBJECT =
             Set.of("java.lang.Object", "java.lang.Record", "equals", "hashCode", "toString");
@@ -49,11 +50,12 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
 
     static PublicApi read(Path file) throws IOException {
         SequencedMap<String, Set<String>> byType = new TreeMap<>();
+        Set<String> members = new TreeSet<>();
         for (String line : Files.readAllLines(file)) {
             if (line.startsWith("  ")) {
-                byType.lastEntry().getValue().add(line.strip());
+                members.add(line.strip());
             } else {
-                byType.put(line, new TreeSet<>());
+                members = byType.computeIfAbsent(line, _ -> new TreeSet<>());
             }
         }
         return new PublicApi(byType);
@@ -61,14 +63,24 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
 
     /// Writes the list that the next version is held to: `docs/releasing.md` says when.
     static void main(String... arguments) throws IOException {
+        Files.write(Path.of(arguments[0]), ofTheClassPath().lines());
+    }
+
+    /// This list as [#read] reads it.
+    List<String> lines() {
         List<String> lines = new ArrayList<>();
-        ofTheClassPath()
-                .byType
-                .forEach((type, members) -> {
-                    lines.add(type);
-                    members.forEach(member -> lines.add("  " + member));
-                });
-        Files.write(Path.of(arguments[0]), lines);
+        byType.forEach((type, members) -> {
+            lines.add(type);
+            members.forEach(member -> lines.add("  " + member));
+        });
+        return lines;
+    }
+
+    /// The types that `listed` lacks.
+    PublicApi without(PublicApi listed) {
+        SequencedMap<String, Set<String>> others = new TreeMap<>(byType);
+        others.keySet().removeAll(listed.byType.keySet());
+        return new PublicApi(others);
     }
 
     /// Everything of `released` that a program would miss, and what it would have to implement
@@ -97,7 +109,9 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
         for (Optional<JavaClass> at = Optional.of(type);
                 at.isPresent();
                 at = at.get().getEnclosingClass()) {
-            if (!at.get().getModifiers().contains(JavaModifier.PUBLIC)) {
+            Set<JavaModifier> modifiers = at.get().getModifiers();
+            if (!modifiers.contains(JavaModifier.PUBLIC)
+                    && !modifiers.contains(JavaModifier.PROTECTED)) {
                 return false;
             }
         }
