@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +27,25 @@ final class ArchitectureTest {
     private static final JavaClasses BREAKERS =
             new ClassFileImporter().importPackages(BROKEN.root());
 
+    private static final String BUILT_OF =
+            "ReplicatedLog is built of this package's released classes";
+
+    /// The dependencies that lie on a cycle, and why each stays: to undo one, a released name would
+    /// have to move, or its class would have to exist twice. This list may only shrink.
+    private static final Map<String, String> RELEASED_CYCLES =
+            Map.ofEntries(
+                    edge("", ".node", "NodeCommand starts a node with NodeWiring"),
+                    edge(".node", "", "NodeWiring.join takes a NodeConfig"),
+                    edge("", ".records", BUILT_OF),
+                    edge(".records", "", "AppliedRecords.mark returns ReadableOffsets"),
+                    edge("", ".routing", BUILT_OF),
+                    edge(".routing", "", "UnforwardedLog.attach takes a LeaderAppender"),
+                    edge(".records", ".routing", "ReadConsistency is made with a LeaderWatch"),
+                    edge(".routing", ".records", "UnforwardedLog is made with AppliedRecords"),
+                    edge("", ".tracing", BUILT_OF),
+                    edge(".routing", ".tracing", "Forwarding is made with ForwardedTraces"),
+                    edge(".tracing", ".routing", "ReplicationSpans.around returns Acknowledged"));
+
     static Stream<String> rules() {
         return PROGLOG.rules().keySet().stream().sorted();
     }
@@ -31,7 +53,7 @@ final class ArchitectureTest {
     @ParameterizedTest
     @MethodSource("rules")
     void holds(String rule) {
-        PROGLOG.rule(rule).allowEmptyShould(true).check(OURS);
+        PROGLOG.rule(rule).check(OURS);
     }
 
     @ParameterizedTest
@@ -43,6 +65,42 @@ final class ArchitectureTest {
     }
 
     @Test
+    void packagesHaveNoCyclesButTheReleasedOnes() {
+        Map<String, String> edges = new PackageCycles(OURS).edges();
+        Map<String, String> added = new TreeMap<>(edges);
+        added.keySet().removeAll(RELEASED_CYCLES.keySet());
+
+        assertThat(added).as("these dependencies lie on a cycle of packages: remove one").isEmpty();
+        assertThat(edges.keySet())
+                .as("a cycle is gone: delete its lines from RELEASED_CYCLES")
+                .containsAll(RELEASED_CYCLES.keySet());
+    }
+
+    @Test
+    void seesACycleWithinAChapter() {
+        String storage = BROKEN.root() + ".storage";
+
+        assertThat(new PackageCycles(BREAKERS).edges())
+                .containsKeys(
+                        storage + " -> " + storage + ".index", storage + ".index -> " + storage)
+                .doesNotContainKey(BROKEN.root() + " -> " + BROKEN.root() + ".v1");
+    }
+
+    @Test
+    void seesEachEffectInRaft() {
+        ArchRule rule = BROKEN.rule("Raft has no thread, socket, clock or file");
+
+        assertThatThrownBy(() -> rule.check(BREAKERS))
+                .hasMessageContainingAll(
+                        "<java.lang.Thread>",
+                        "<java.util.concurrent.Executor>",
+                        "<java.net.Socket>",
+                        "<java.time.Clock>",
+                        "<java.lang.System.nanoTime()>",
+                        "<java.nio.file.Path>");
+    }
+
+    @Test
     void seesEveryChapter() {
         assertThat(OURS.contain("proglog.CommitLog")).isTrue();
         assertThat(OURS.contain("proglog.storage.SegmentedLog")).isTrue();
@@ -51,10 +109,19 @@ final class ArchitectureTest {
         assertThat(OURS.containPackage("proglog.security")).isTrue();
         assertThat(OURS.containPackage("proglog.observability")).isTrue();
         assertThat(OURS.containPackage("proglog.discovery")).isTrue();
+        assertThat(OURS.contain("proglog.consensus.ReplicatedLog")).isTrue();
+        assertThat(OURS.contain("proglog.consensus.Consensus")).isTrue();
+        assertThat(OURS.containPackage("proglog.consensus.jraft")).isTrue();
+        assertThat(OURS.containPackage("proglog.consensus.atomix")).isTrue();
+        assertThat(OURS.contain("proglog.raft.Raft")).isTrue();
         assertThat(OURS.containPackage("proglog.loadbalance")).isTrue();
         assertThat(OURS.containPackage("proglog.agent")).isTrue();
         assertThat(OURS.containPackage("proglog.examples.onevalue")).isTrue();
         assertThat(OURS.containPackage("proglog.examples.graft")).isTrue();
         assertThat(OURS.containPackage("proglog.examples.kv.store")).isTrue();
+    }
+
+    private static Map.Entry<String, String> edge(String from, String to, String reason) {
+        return Map.entry("proglog.consensus%s -> proglog.consensus%s".formatted(from, to), reason);
     }
 }

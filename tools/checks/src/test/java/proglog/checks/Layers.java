@@ -1,6 +1,7 @@
 package proglog.checks;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -17,11 +18,13 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.ByteArrayOutputStream;
 import java.nio.channels.FileChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import proglog.Bytes;
 
 /// The rules that keep the layers apart, for the tree of packages below `root`.
 ///
@@ -32,11 +35,16 @@ record Layers(String root) {
             "proglog\\.(grpc\\.(LogServer|CallThreads|ConnectionLimiter)|consensus\\.PeerChannel"
                     + "|loadbalance\\.BalancedChannel)(\\$.*)?";
 
+    private static final String JDK_WITH_EFFECTS =
+            "java\\.lang\\.(Thread|System|Runtime|Process\\w*|IO)(\\$.*)?"
+                    + "|java\\.util\\.(Timer|Date|\\w*Calendar)";
+
     /// Every rule, by the sentence it stands for.
     Map<String, ArchRule> rules() {
         return Map.ofEntries(
                 entry("the contract stands on the JDK alone", theContractStandsOnTheJdkAlone()),
-                entry("packages have no cycles", packagesHaveNoCycles()),
+                entry("chapters have no cycles", chaptersHaveNoCycles()),
+                entry("Raft has no thread, socket, clock or file", raftOnlyComputes()),
                 entry("an example is used by no other package", examplesAreLeaves()),
                 entry("a chapter knows only those before it", new ChapterOrder(root).rule()),
                 entry("only a chapter's Main wires storage to HTTP", onlyMainWiresStorageToHttp()),
@@ -121,9 +129,32 @@ record Layers(String root) {
                 .resideInAnyPackage(root, "java..", "org.jspecify..");
     }
 
-    // The contract is a slice, too: nothing it uses may use it back.
-    private ArchRule packagesHaveNoCycles() {
+    // A package counts with those below it. PackageCycles looks at each by itself.
+    private ArchRule chaptersHaveNoCycles() {
         return slices().matching(root + ".(*)..").should().beFreeOfCycles();
+    }
+
+    // It names what is allowed, because the ways to a thread or a clock are too many to list.
+    private ArchRule raftOnlyComputes() {
+        return classes()
+                .that()
+                .resideInAPackage(root + ".raft")
+                .should()
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage(
+                                        root + ".raft",
+                                        "java.lang",
+                                        "java.util",
+                                        "java.util.function",
+                                        "java.util.random",
+                                        "java.util.stream",
+                                        "org.jspecify..")
+                                .and(not(nameMatching(JDK_WITH_EFFECTS)))
+                                .or(belongToAnyOf(Bytes.class, ByteArrayOutputStream.class)))
+                .as("Raft uses only collections and values")
+                .because(
+                        "its caller owns threads, sockets, clocks and files, and a test simulates"
+                                + " them");
     }
 
     private ArchRule onlyMainWiresStorageToHttp() {
