@@ -6,46 +6,74 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A page that says which test holds a promise names a test that exists.
 final class NamedTestsTest {
 
-    private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|Contract))\\.(\\w+)`");
-
-    private final Repository repository = Repository.enclosing();
+    private static final Pattern TEST =
+            Pattern.compile("`([A-Z]\\w*(?:Test|Contract))(?:\\.(\\w+))?`");
 
     @Test
     void everyTestThatAPageNamesExists() throws IOException {
-        Map<String, String> sources = sources();
+        assertThat(missing(Repository.enclosing())).isEmpty();
+    }
+
+    @Test
+    void takesNoOtherChaptersTestForThePagesOwn(@TempDir Path root) throws IOException {
+        write(root.resolve("ch01/MainTest.java"), "void starts() {}");
+        write(root.resolve("ch03/MainTest.java"), "void recovers() {}");
+        write(root.resolve("ch03/FrameTest.java"), "void encodes() {}");
+        write(
+                root.resolve("ch01/TASKS.md"),
+                "`MainTest.starts` `MainTest.recovers` `FrameTest.encodes` `FrameTest` `GoneTest`");
+
+        assertThat(missing(new Repository(root)))
+                .containsExactly("ch01/TASKS.md: `MainTest.recovers`", "ch01/TASKS.md: `GoneTest`");
+    }
+
+    private static List<String> missing(Repository repository) throws IOException {
+        List<Path> files = repository.files();
         List<String> missing = new ArrayList<>();
         for (MarkdownFile page : repository.pages()) {
             String text = String.join("\n", page.lines());
             for (MatchResult named : TEST.matcher(text).results().toList()) {
-                String source = sources.getOrDefault(named.group(1), "");
-                if (!source.contains(" " + named.group(2) + "(")) {
+                List<Path> classes = nearest(page.path(), named.group(1) + ".java", files);
+                String method = named.group(2);
+                boolean isOnlyAClass = method == null || method.equals("java");
+                if (isOnlyAClass ? classes.isEmpty() : !declares(classes, method)) {
                     missing.add(repository.name(page.path()) + ": " + named.group());
                 }
             }
         }
-
-        assertThat(missing).isEmpty();
+        return missing;
     }
 
-    private Map<String, String> sources() throws IOException {
-        Map<String, String> sources = new HashMap<>();
-        for (Path file : repository.files()) {
-            String name = file.getFileName().toString();
-            if (name.endsWith("Test.java") || name.endsWith("Contract.java")) {
-                // Chapters may have tests of the same name.
-                sources.merge(name.replace(".java", ""), Files.readString(file), String::concat);
+    // Chapters have tests of the same name, and a page means that of its own chapter.
+    private static List<Path> nearest(Path place, String name, List<Path> files) {
+        List<Path> found =
+                files.stream()
+                        .filter(file -> file.endsWith(name) && file.startsWith(place))
+                        .toList();
+        Path above = place.getParent();
+        return found.isEmpty() && above != null ? nearest(above, name, files) : found;
+    }
+
+    private static boolean declares(List<Path> classes, String method) throws IOException {
+        for (Path source : classes) {
+            if (Files.readString(source).contains(" " + method + "(")) {
+                return true;
             }
         }
-        return sources;
+        return false;
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 }
