@@ -17,15 +17,8 @@ shift
 for %%c in (run example bench docs book install) do for %%h in (--help -h) do if "%%c %%h"=="%COMMAND% %~1" set "COMMAND=help"
 for %%c in (help version jdk up down status kill start logs run example produce consume offsets servers health certs log init serve config backup restore recover completion bench simulate torture image docs book test install) do if "%%c"=="%COMMAND%" goto do_%COMMAND%
 
-set "NEAREST=help"
-for %%c in (positions install simulate torture image test docs book bench log logs health offsets consume completion config produce certs example run version serve restore recover backup servers init start status kill down up) do call :same_start %%c
->&2 echo proglog: unknown command '%COMMAND%'; did you mean '%NEAREST%'? proglog help lists them all
+>&2 echo proglog: unknown command '%COMMAND%'. proglog help lists them all
 exit /b 2
-
-:same_start
-set "KNOWN=%~1"
-if /i "%KNOWN:~0,1%"=="%COMMAND:~0,1%" set "NEAREST=%KNOWN%"
-exit /b 0
 
 :do_help
 type "%ROOT%\tools\launcher\usage.txt"

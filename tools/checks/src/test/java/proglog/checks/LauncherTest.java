@@ -79,23 +79,17 @@ final class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({
-        "bnech,bench",
-        "tets,test",
-        "u,up",
-        "--hepl,help",
-        "rn,run",
-        "exmaple,example",
-        "verison,version"
+        "bnech,unknown command 'bnech'. One of: up down status",
+        "--hepl,unknown command '--hepl'. One of: up down status",
+        "run ch02,unknown chapter 'ch02'. One of: ch01 ch03",
+        "bench,which benchmark? One of: storage rpc"
     })
-    void suggestsTheNearestCommand(String said, String meant)
+    void listsWhatItKnowsAfterAnUnknownWord(String said, String answer)
             throws IOException, InterruptedException {
-        Outcome outcome = proglog(Map.of(), said);
+        Outcome outcome = proglog(Map.of(), said.split(" "));
 
         assertThat(outcome.exitCode()).isEqualTo(2);
-        assertThat(outcome.printed())
-                .isEqualTo(
-                        "proglog: unknown command '%s'; did you mean '%s'? ./proglog help lists them all\n"
-                                .formatted(said, meant));
+        assertThat(outcome.printed()).startsWith("proglog: " + answer).hasLineCount(1);
     }
 
     @Test
@@ -134,7 +128,7 @@ final class LauncherTest {
         assertThat(mavenCalls())
                 .singleElement()
                 .asString()
-                .contains("-pl tools/workbook,ch03-storage -am package");
+                .contains("-pl tools/workbook,tools/course/answers,ch03-storage -am package");
         assertThat(outcome.printed()).endsWith("<proglog.suite.Main>\n<--times>\n<ch03>\n");
     }
 
@@ -145,7 +139,7 @@ final class LauncherTest {
         assertThat(mavenCalls())
                 .singleElement()
                 .asString()
-                .contains("-pl ch01-http-log,ch03-storage,", ",checks -am package");
+                .contains("-pl ch01-http-log,ch03-storage,", ",tools/checks -am package");
     }
 
     @Test
