@@ -1,14 +1,15 @@
 package proglog.agent;
 
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.Locale;
 import proglog.CommitLogException;
 import proglog.agent.v1.BackupResponse;
 import proglog.consensus.jraft.SnapshotCheck;
+import proglog.grpc.Reasons;
 
 /// Writes a backup of a running cluster, and checks one. Every entry is checked as it arrives, so a
 /// backup that was written can be restored.
@@ -56,10 +57,16 @@ public final class Backup {
         } catch (CommitLogException damage) {
             throw new IOException("no backup: " + BackupService.advice(damage), damage);
         } catch (StatusRuntimeException failure) {
-            String said = failure.getStatus().getDescription();
-            String code = failure.getStatus().getCode().toString().toLowerCase(Locale.ROOT);
-            throw new IOException("no backup: " + (said == null ? code : said), failure);
+            throw new IOException("no backup: " + reason(channel, failure.getStatus()), failure);
         }
+    }
+
+    private static String reason(Channel channel, Status status) {
+        if (status.getCode() != Status.Code.UNAVAILABLE) {
+            return Reasons.of(status);
+        }
+        return "asked %s, but %s; check that the node runs and reaches a majority, or ask another"
+                .formatted(channel.authority(), Reasons.of(status));
     }
 
     private static String text(String target, BackupFile.Content content) {

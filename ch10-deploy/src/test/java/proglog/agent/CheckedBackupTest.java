@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +95,19 @@ final class CheckedBackupTest {
         Files.write(file, stream.toByteArray());
         assertThatThrownBy(() -> Backup.verify(file))
                 .hasMessage("%s is damaged or not complete", file);
+    }
+
+    @Test
+    void namesANodeThatCannotBeReachedAndSaysWhatToDo() throws InterruptedException {
+        String address = "127.0.0.1:" + node.getPort();
+        assertThat(node.shutdownNow().awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+
+        assertThatThrownBy(() -> Backup.write(channel, file))
+                .isInstanceOf(IOException.class)
+                .hasMessageStartingWith("no backup: asked %s, but the connection failed: ", address)
+                .hasMessageEndingWith(
+                        "; check that the node runs and reaches a majority, or ask another");
+        assertThat(folder).isEmptyDirectory();
     }
 
     @Test
