@@ -43,11 +43,19 @@ final class Ladder {
             write(names, column(server), servers.get(server));
         }
         drawing.append(new String(names).stripTrailing()).append('\n');
-        for (int number = 0; number < story.frames().size(); number++) {
-            if (number == story.faultless()) {
+        List<Integer> steps = new Excerpt(story).steps();
+        int last = -1;
+        for (int number : steps) {
+            if (last < story.faultless() && number >= story.faultless()) {
                 drawing.append("  From here on all servers run and all messages arrive.\n");
             }
             drawStep(number + 1, story.frames().get(number));
+            last = number;
+        }
+        if (steps.size() < story.frames().size()) {
+            drawing.append(
+                    "  These are the %s of %s steps that matter most; the page has all.\n"
+                            .formatted(steps.size(), story.frames().size()));
         }
     }
 

@@ -1,0 +1,56 @@
+package proglog.raft.sim;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Chooses the steps that matter most in a story that is too long to read. Immutable.
+///
+/// Some mistakes need four elections to show, and most steps of those only carry messages. First
+/// come the steps that change a log, a leader or what is committed, then votes, then the latest of
+/// the rest.
+record Excerpt(Story story) {
+
+    static final int MOST_STEPS = 30;
+
+    private enum Weight {
+        TURN,
+        VOTE,
+        OTHER
+    }
+
+    /// The places of the chosen frames, in order. A run without a mistake is told whole.
+    List<Integer> steps() {
+        int all = story.frames().size();
+        return IntStream.range(0, all)
+                .boxed()
+                .sorted(Comparator.comparing(this::weight).thenComparing(Comparator.reverseOrder()))
+                .limit(story.violation().isPresent() ? MOST_STEPS : all)
+                .sorted()
+                .toList();
+    }
+
+    private Weight weight(int step) {
+        StoryFrame frame = story.frames().get(step);
+        int server = story.setup().servers().indexOf(frame.step().server());
+        ServerView after = frame.servers().get(server);
+        ServerView before =
+                (step == 0 ? story.beginning() : story.frames().get(step - 1).servers())
+                        .get(server);
+        if (step == story.frames().size() - 1 || isTurn(before, after)) {
+            return Weight.TURN;
+        }
+        boolean hasVoted =
+                !after.votedFor().isEmpty()
+                        && (after.term() > before.term()
+                                || !after.votedFor().equals(before.votedFor()));
+        return hasVoted ? Weight.VOTE : Weight.OTHER;
+    }
+
+    private static boolean isTurn(ServerView before, ServerView after) {
+        return before.isUp() != after.isUp()
+                || before.discarded() != after.discarded()
+                || !before.entries().equals(after.entries())
+                || (after.leads() && before.commitIndex() != after.commitIndex());
+    }
+}
