@@ -1,0 +1,212 @@
+package proglog.course.client;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import proglog.OffsetOutOfRangeException;
+import proglog.course.client.ScriptedServer.State;
+import proglog.grpc.Failures;
+import proglog.v1.ConsumeRequest;
+import proglog.v1.GetServersRequest;
+import proglog.v1.Server;
+
+/// Stage 9a: servers say who leads and where the log ends, and the client appends at the leader.
+public abstract class FindingChecks extends ClientChecks {
+
+    private static final String ASK = "Ask the seeds in turn, until one names a leader.";
+
+    /// The reader's server.
+    protected abstract Wiring server();
+
+    @Test
+    @Order(1)
+    void everyServerNamesTheServersAndTheLeader() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "b");
+
+        requireServers(cluster, "b", "a a:8400, b b:8400 leads, c c:8400");
+        requireServers(cluster, "a", "a a:8400, b b:8400 leads, c c:8400");
+        cluster.beginElection();
+        requireServers(cluster, "a", "a a:8400, b b:8400, c c:8400");
+        cluster.elect("c");
+        requireServers(cluster, "a", "a a:8400, b b:8400, c c:8400 leads");
+    }
+
+    private static void requireServers(ScriptedCluster cluster, String asked, String expected) {
+        String advice =
+                "Override getServers. List raft.nodes() with name and rpcAddress, and mark the one"
+                        + " that raft.leadership() names at this moment, if any.";
+        List<Server> servers =
+                new DirectCalls(cluster)
+                        .call(
+                                asked,
+                                advice,
+                                to -> to.getServers(GetServersRequest.newBuilder().build()))
+                        .getServersList();
+        String found =
+                String.join(", ", servers.stream().map(FindingChecks::text).sorted().toList());
+        cluster.require(
+                found.equals(expected),
+                "GetServers should answer [%s], but answers [%s].".formatted(expected, found),
+                advice);
+    }
+
+    private static String text(Server server) {
+        return server.getId() + " " + server.getRpcAddr() + (server.getIsLeader() ? " leads" : "");
+    }
+
+    @Test
+    @Order(2)
+    void aLaggingFollowerFindsAnAcknowledgedRecord() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        cluster.server("b").become(State.LAGGING, "falls behind");
+        new DirectCalls(cluster).produce("a", 0, 0, "one");
+
+        requireRecord(
+                cluster,
+                "The record at offset 0 is acknowledged. If it is not here yet, wait for"
+                        + " raft.barrier() and look again.");
+    }
+
+    @Test
+    @Order(3)
+    void aReadPastTheEndTellsTheEnd() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        cluster.server("b").become(State.LAGGING, "falls behind");
+        new DirectCalls(cluster).produce("a", 0, 0, "one", "two");
+
+        Optional<RuntimeException> failure = failureOfRead(cluster, 7).map(Failures::of);
+
+        cluster.require(
+                failure.orElse(null) instanceof OffsetOutOfRangeException outside
+                        && outside.range().next() == 2,
+                "A read of offset 7 should tell Proglog's client that the log ends at 2. The client"
+                        + " gets: "
+                        + failure.map(String::valueOf).orElse("a record"),
+                "Answer with OutOfRange.of(offset, log.end()), and take the end after the"
+                        + " barrier.");
+    }
+
+    @Test
+    @Order(4)
+    void aServerWithoutAMajorityReadsWhatItHasAndDeniesNothing() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        new DirectCalls(cluster).produce("a", 0, 0, "one");
+        cluster.server("b").become(State.CUT_OFF, "is cut off from the other servers");
+        new DirectCalls(cluster).produce("a", 0, 0, "two");
+
+        requireRecord(cluster, "b has offset 0. A record that is here needs no barrier.");
+        cluster.require(
+                failureOfRead(cluster, 1)
+                        .filter(failure -> failure.getStatus().getCode() == Status.Code.UNAVAILABLE)
+                        .isPresent(),
+                "A read of offset 1 on b should fail with UNAVAILABLE.",
+                "The barrier has failed, so b cannot know whether that record exists.");
+    }
+
+    private static void requireRecord(ScriptedCluster cluster, String advice) {
+        var request = ConsumeRequest.newBuilder().setOffset(0).build();
+        var response = new DirectCalls(cluster).call("b", advice, to -> to.consume(request));
+        String found = response.getRecord().getValue().toStringUtf8();
+        cluster.require(found.equals("one"), "b reads '%s', not 'one'.".formatted(found), advice);
+    }
+
+    private static Optional<StatusRuntimeException> failureOfRead(
+            ScriptedCluster cluster, long offset) {
+        var request = ConsumeRequest.newBuilder().setOffset(offset).build();
+        try {
+            new DirectCalls(cluster).attempt("b", to -> to.consume(request));
+            return Optional.empty();
+        } catch (StatusRuntimeException failure) {
+            return Optional.of(failure);
+        }
+    }
+
+    @Test
+    @Order(5)
+    void theClientAppendsAtALeaderThatIsNoSeed() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
+        String advice = "Call GetServers on a seed, then Produce at the leader's rpc_addr.";
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            List<Long> offsets =
+                    List.of(client.append(advice, "one", "two"), client.append(advice, "three"));
+
+            cluster.requireLog("c", List.of("one", "two", "three"), "Send all values, in order.");
+            cluster.require(
+                    offsets.equals(List.of(0L, 2L)),
+                    "The appends should return [0, 2], but return %s.".formatted(offsets),
+                    "Return the offset in the server's answer.");
+            cluster.require(
+                    cluster.calls("Produce") == 2,
+                    "Two appends made %s calls of Produce.".formatted(cluster.calls("Produce")),
+                    "An append is one Produce with all its values, so that they stay together.");
+        }
+    }
+
+    @Test
+    @Order(6)
+    void theClientPassesOverADeadSeed() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
+        cluster.kill("a");
+
+        try (WatchedClient client = connect(cluster, "a", "b")) {
+            client.append(ASK, "one");
+        }
+
+        cluster.requireLog("c", List.of("one"), ASK);
+    }
+
+    @Test
+    @Order(7)
+    void theClientPassesOverASeedThatKnowsNoLeader() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+        cluster.beginElection();
+        cluster.server("a").become(State.CUT_OFF, "is cut off from the other servers");
+        cluster.elect("c");
+
+        try (WatchedClient client = connect(cluster, "a", "b")) {
+            client.append(ASK, "one");
+        }
+
+        cluster.requireLog("c", List.of("one"), ASK);
+    }
+
+    @Test
+    @Order(8)
+    void theClientRemembersTheLeader() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "b");
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            client.append(ASK, "first");
+            long before = cluster.calls("GetServers");
+            for (int i = 0; i < 20; i++) {
+                client.append(ASK, "more");
+            }
+
+            long asked = cluster.calls("GetServers") - before;
+            cluster.require(
+                    asked < 20,
+                    "20 appends at the same leader made %s calls of GetServers.".formatted(asked),
+                    "Remember the leader, so that an append costs one call.");
+        }
+    }
+
+    @Test
+    @Order(9)
+    void closingTheClientShutsItsChannelsDown() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "b");
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            client.append(ASK, "one");
+        }
+
+        cluster.require(
+                cluster.openChannels() == 0,
+                "Channels that are still open after close: %s.".formatted(cluster.openChannels()),
+                "Each call of config.connect() opens a channel. Keep them, and shut all down.");
+    }
+}

@@ -1,0 +1,156 @@
+package proglog.course.client;
+
+import static proglog.course.client.WatchedClient.AMPLE;
+
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import proglog.course.client.ScriptedServer.State;
+
+/// Stage 9b: the client follows the leader, within its deadlines.
+public abstract class FollowingChecks extends ClientChecks {
+
+    private static final Duration SHORT = Duration.ofMillis(300);
+    private static final String AGAIN =
+            "After UNAVAILABLE, ABORTED or DEADLINE_EXCEEDED, forget the leader, pause, and look"
+                    + " for it again.";
+
+    @Test
+    @Order(1)
+    void followsALeaderThatStepsDown() throws Exception {
+        survives(AGAIN, cluster -> cluster.elect("c"), "a", "b", "c");
+    }
+
+    @Test
+    @Order(2)
+    void followsALeaderThatDies() throws Exception {
+        survives(AGAIN, FollowingChecks::replaceLeader, "a", "b", "c");
+    }
+
+    @Test
+    @Order(3)
+    void waitsThroughAnElection() throws Exception {
+        survives(
+                "For a while the servers name the dead leader, and then none. Keep trying until"
+                        + " config.patience() is used up.",
+                cluster -> {
+                    cluster.kill("a");
+                    cluster.afterCalls(5, cluster::beginElection);
+                    cluster.afterCalls(10, () -> cluster.elect("c"));
+                },
+                "a",
+                "b",
+                "c");
+    }
+
+    @Test
+    @Order(4)
+    void outlivesItsOnlySeed() throws Exception {
+        survives(
+                "The only seed is dead. Remember every address that GetServers has told.",
+                FollowingChecks::replaceLeader,
+                "a");
+    }
+
+    private static void replaceLeader(ScriptedCluster cluster) {
+        cluster.kill("a");
+        cluster.elect("c");
+    }
+
+    @Test
+    @Order(5)
+    void leavesALeaderThatIsCutOff() throws Exception {
+        survives(
+                "a still names itself, and every append there ends with ABORTED. After a failure,"
+                        + " ask another server than last time.",
+                cluster -> {
+                    cluster.server("a").become(State.CUT_OFF, "is cut off from the other servers");
+                    cluster.elect("c");
+                },
+                "a",
+                "b",
+                "c");
+    }
+
+    /// One append at the leader `a`, then `fault`, which ends with `c` leading, and another append.
+    private void survives(String advice, Consumer<ScriptedCluster> fault, String... seeds)
+            throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+
+        try (WatchedClient client = connect(cluster, seeds)) {
+            client.append(advice, "one");
+            fault.accept(cluster);
+            long offset = client.append(advice, "two");
+
+            cluster.requireLog("c", List.of("one", "two"), advice);
+            cluster.require(
+                    offset == 1,
+                    "'two' is at offset 1, but its append returns %s.".formatted(offset),
+                    "Return the offset of the attempt that succeeded.");
+        }
+    }
+
+    @Test
+    @Order(6)
+    void leavesAFrozenLeader() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+        String advice =
+                "A frozen server never answers. Give every call, also GetServers, a new deadline"
+                        + " of config.timeout(), and repeat after DEADLINE_EXCEEDED.";
+
+        try (WatchedClient client = connect(cluster, SHORT, AMPLE, "a", "b", "c")) {
+            client.append(advice, "one");
+            cluster.server("a").become(State.FROZEN, "freezes");
+            cluster.elect("c");
+            client.append(advice, "two");
+        }
+        try (WatchedClient client = connect(cluster, SHORT, AMPLE, "a", "b", "c")) {
+            client.append(advice, "three");
+        }
+
+        // On a busy machine a healthy call may time out, too, and be stored twice.
+        List<String> stored = cluster.server("c").records().stream().distinct().toList();
+        cluster.require(
+                stored.equals(List.of("one", "two", "three")),
+                "Three appends have returned, but the log has %s.".formatted(stored),
+                advice);
+    }
+
+    @Test
+    @Order(7)
+    void givesUpWhenItsPatienceIsUsedUp() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+        cluster.beginElection();
+
+        try (WatchedClient client = connect(cluster, AMPLE, SHORT, "a", "b", "c")) {
+            client.fail(
+                    "No leader comes. Pause 10 to 100 ms between attempts, and throw when"
+                            + " config.patience() has passed: here after 0.3 s.",
+                    "one");
+        }
+    }
+
+    @Test
+    @Order(8)
+    void doesNotRepeatWhatIsRefusedForGood() throws Exception {
+        for (Status refusal : List.of(Status.INVALID_ARGUMENT, Status.PERMISSION_DENIED)) {
+            ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+            cluster.server("a").refuseAppends(refusal);
+            String advice =
+                    "Repeat only after UNAVAILABLE, ABORTED and DEADLINE_EXCEEDED. Every leader"
+                            + " would give this answer.";
+
+            try (WatchedClient client = connect(cluster, AMPLE, SHORT, "a")) {
+                client.fail(advice, "one");
+            }
+
+            cluster.require(
+                    cluster.calls("Produce") <= 1,
+                    "The client repeated an append after %s.".formatted(refusal.getCode()),
+                    advice);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package proglog.course.client;
+
+import io.grpc.Status;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import proglog.ProducerSequence;
+import proglog.course.client.ScriptedRaft.Snapshot;
+import proglog.v1.ProduceRequest;
+
+/// Stage 9c: an append that is sent again is stored once.
+public abstract class RepeatingChecks extends ClientChecks {
+
+    private static final int IN_FLIGHT = 64;
+    private static final String NUMBER =
+            "Choose a random producer_id other than 0 for each client. Count its appends from 1 on,"
+                    + " and send every attempt of an append with the same sequence.";
+    private static final String REPLICATE =
+            "Put producer and sequence into the command, so that the state machine of every server"
+                    + " remembers them with the offset.";
+
+    private final List<ProducerSequence> sent = new CopyOnWriteArrayList<>();
+
+    /// The reader's server.
+    protected abstract Wiring server();
+
+    private void note(ProduceRequest request) {
+        sent.add(new ProducerSequence(request.getProducerId(), request.getSequence()));
+    }
+
+    @Test
+    @Order(1)
+    void theClientNumbersItsAppendsAndNotItsAttempts() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            cluster.server("a").loseNextAnswer(Status.UNAVAILABLE, () -> {});
+            client.append(NUMBER, "one");
+            client.append(NUMBER, "two");
+        }
+
+        List<Long> sequences = sent.stream().map(ProducerSequence::sequence).toList();
+        List<Long> producers = sent.stream().map(ProducerSequence::producer).distinct().toList();
+        cluster.require(
+                producers.size() == 1 && !producers.contains(0L),
+                "The client should send one producer_id other than 0, but sends %s. The log is %s."
+                        .formatted(producers, cluster.server("a").records()),
+                NUMBER);
+        cluster.require(
+                sequences.equals(List.of(1L, 1L, 2L)),
+                "The requests should have the sequences [1, 1, 2], but have %s."
+                        .formatted(sequences),
+                NUMBER);
+    }
+
+    @Test
+    @Order(2)
+    void twoClientsAreTwoProducers() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
+
+        for (String value : List.of("one", "two")) {
+            try (WatchedClient client = connect(cluster, "a")) {
+                client.append(NUMBER, value);
+            }
+        }
+
+        cluster.require(
+                sent.getFirst().producer() != sent.getLast().producer(),
+                "Two clients have the same producer_id, so one's appends pass for repetitions.",
+                NUMBER);
+    }
+
+    @Test
+    @Order(3)
+    void theClientNeverReusesTheSequenceOfAFailedAppend() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
+        String advice = "A failed append may be stored. The next one needs a new sequence.";
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            cluster.server("a").loseNextAnswer(Status.INTERNAL, () -> {});
+            client.fail("Repeat only after UNAVAILABLE, ABORTED and DEADLINE_EXCEEDED.", "one");
+            client.append(advice, "two");
+        }
+
+        cluster.require(
+                !sent.getFirst().equals(sent.getLast()),
+                "'two' has the sequence of 'one', so a server would acknowledge it and drop it.",
+                advice);
+    }
+
+    @Test
+    @Order(4)
+    void aRepetitionGetsTheFirstAnswer() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+
+        send(cluster, "a", 7, 1, 0, REPLICATE, "one", "two");
+        send(cluster, "a", 7, 2, 2, REPLICATE, "three");
+        send(cluster, "a", 7, 2, 2, REPLICATE, "three");
+
+        cluster.requireLog("a", List.of("one", "two", "three"), REPLICATE);
+    }
+
+    @Test
+    @Order(5)
+    void onlyTheSamePairIsARepetition() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String pair = "An append is a repetition only if both producer and sequence are known.";
+        String none = "Producer 0 means that the client has no id. Store each of its appends.";
+
+        send(cluster, "a", 7, 1, 0, pair, "same");
+        send(cluster, "a", -7, 1, 1, pair, "same");
+        send(cluster, "a", Long.MIN_VALUE + 7, 1, 2, pair, "same");
+        send(cluster, "a", 0, 0, 3, none, "same");
+        send(cluster, "a", 0, 0, 4, none, "same");
+    }
+
+    @Test
+    @Order(6)
+    void theNextLeaderRecognisesARepetition() throws Exception {
+        ScriptedCluster cluster = cluster(server(), "a");
+        cluster.server("a")
+                .loseNextAnswer(
+                        Status.UNAVAILABLE,
+                        () -> {
+                            cluster.kill("a");
+                            cluster.elect("b");
+                        });
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            client.append(REPLICATE, "one");
+            client.append(REPLICATE, "two");
+        }
+
+        cluster.requireLog("b", List.of("one", "two"), REPLICATE);
+        cluster.requireLog("c", List.of("one", "two"), REPLICATE);
+    }
+
+    @Test
+    @Order(7)
+    void sequencesMayJumpAndArriveOutOfOrder() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String advice = "A sequence that is not remembered is new, whether it is higher or lower.";
+
+        send(cluster, "a", 7, 1, 0, advice, "one");
+        send(cluster, "a", 7, 66, 1, advice, "two");
+        send(cluster, "a", 7, 65, 2, advice, "three");
+    }
+
+    @Test
+    @Order(8)
+    void remembersAllAppendsThatMayBeInFlight() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String advice =
+                "Proglog's producer repeats up to %s appends at once. Remember at least so many for"
+                                .formatted(IN_FLIGHT)
+                        + " each producer, each with its offset.";
+        LongStream.range(0, IN_FLIGHT).forEach(i -> send(cluster, "a", 7, i + 1, i, advice, "x"));
+        send(cluster, "a", 8, 1, IN_FLIGHT, advice, "y");
+
+        LongStream.range(0, IN_FLIGHT).forEach(i -> send(cluster, "a", 7, i + 1, i, advice, "x"));
+    }
+
+    @Test
+    @Order(9)
+    void remembersThroughARestart() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String advice =
+                "Raft applies all commands again, also the repetitions. Skip the same ones.";
+        send(cluster, "a", 7, 1, 0, advice, "one");
+        send(cluster, "a", 7, 1, 0, advice, "one");
+        send(cluster, "a", 7, 2, 1, advice, "two");
+
+        cluster.restart("a", Optional.empty());
+
+        send(cluster, "a", 7, 2, 1, advice, "two");
+        cluster.requireLog("a", List.of("one", "two"), advice);
+    }
+
+    @Test
+    @Order(10)
+    void remembersThroughASnapshot() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String advice =
+                "A snapshot replaces the commands before it. It needs what you remember and the"
+                    + " inner machine's snapshot, and restore must read exactly the first part.";
+        cluster.kill("c");
+        send(cluster, "a", 7, 1, 0, advice, "one");
+        send(cluster, "a", 7, 2, 1, advice, "two");
+        send(cluster, "a", 8, 1, 2, advice, "three");
+
+        try {
+            cluster.step("a takes a snapshot");
+            Snapshot snapshot = cluster.server("a").raft().save();
+            cluster.restart("c", Optional.of(snapshot));
+        } catch (IOException | RuntimeException failure) {
+            throw cluster.story("A snapshot failed with " + failure, advice, failure);
+        }
+        cluster.elect("c");
+
+        cluster.requireLog("c", List.of("one", "two", "three"), advice);
+        send(cluster, "c", 7, 1, 0, advice, "one");
+        send(cluster, "c", 8, 1, 2, advice, "three");
+        send(cluster, "c", 7, 3, 3, advice, "four");
+    }
+
+    /// Appends at `leader`, which must answer `expected` and store the values only if they are new.
+    private static void send(
+            ScriptedCluster cluster,
+            String leader,
+            long producer,
+            long sequence,
+            long expected,
+            String advice,
+            String... values) {
+        long end = Math.max(cluster.server(leader).records().size(), expected + values.length);
+        long offset = new DirectCalls(cluster).produce(leader, producer, sequence, values);
+        int size = cluster.server(leader).records().size();
+        String harm = size > end ? "A repetition was stored again" : "An append was not stored";
+        cluster.require(
+                size == end,
+                "%s: the log should have %s records, but has %s.".formatted(harm, end, size),
+                advice);
+        cluster.require(
+                offset == expected,
+                "The values are at offset %s, but the answer is %s.".formatted(expected, offset),
+                advice);
+    }
+}

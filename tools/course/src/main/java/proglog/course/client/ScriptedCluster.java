@@ -1,0 +1,204 @@
+package proglog.course.client;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import proglog.Bytes;
+import proglog.consensus.ClusterNode;
+import proglog.course.ClientConfig;
+import proglog.course.Story;
+import proglog.course.client.ScriptedServer.State;
+
+/// The servers `a`, `b` and `c` in this process, on a Raft that does what a script says. It keeps
+/// the steps for a [Story]. For many threads.
+final class ScriptedCluster implements AutoCloseable {
+
+    static final List<ClusterNode> NODES =
+            Stream.of("a", "b", "c")
+                    .map(name -> new ClusterNode(name, name + ":8402", address(name)))
+                    .toList();
+
+    private static final int STEPS_SHOWN = 12;
+
+    private final String prefix = UUID.randomUUID() + "/"; // in-process names are global
+    private final Wiring wiring;
+    private final Map<String, ScriptedServer> servers = new LinkedHashMap<>();
+    private final List<Server> listening = new ArrayList<>();
+    private final List<ManagedChannel> channels = new ArrayList<>();
+    private final List<Bytes> commands = new ArrayList<>();
+    private final List<String> steps = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
+    private final Map<Integer, Runnable> afterCalls = new LinkedHashMap<>();
+    private long term;
+    private @Nullable RuntimeException thrown; // the first, by the reader's server
+
+    private ScriptedCluster(Wiring wiring) {
+        this.wiring = wiring;
+    }
+
+    /// Starts the servers. They have no leader yet.
+    static ScriptedCluster start(Wiring wiring) throws IOException {
+        ScriptedCluster cluster = new ScriptedCluster(wiring);
+        for (ClusterNode node : NODES) {
+            ScriptedServer server = new ScriptedServer(cluster, node);
+            server.boot(wiring);
+            cluster.servers.put(node.name(), server);
+        }
+        for (ScriptedServer server : cluster.servers.values()) {
+            cluster.listening.add(server.listen(cluster.prefix + address(server.name())));
+        }
+        return cluster;
+    }
+
+    static String address(String name) {
+        return name + ":8400";
+    }
+
+    ScriptedServer server(String name) {
+        return Optional.ofNullable(servers.get(name)).orElseThrow();
+    }
+
+    /// For a client that knows the servers `seeds`.
+    ClientConfig config(Duration timeout, Duration patience, String... seeds) {
+        List<String> addresses = Arrays.stream(seeds).map(ScriptedCluster::address).toList();
+        step("the client's seeds are " + addresses);
+        return new ClientConfig(addresses, this::connect, timeout, patience);
+    }
+
+    synchronized ManagedChannel connect(String address) {
+        if (NODES.stream().noneMatch(node -> node.rpcAddress().equals(address))) {
+            step("a client connects to '%s', where no server listens".formatted(address));
+        }
+        channels.add(InProcessChannelBuilder.forName(prefix + address).directExecutor().build());
+        return channels.getLast();
+    }
+
+    synchronized long openChannels() {
+        return channels.stream().filter(channel -> !channel.isShutdown()).count();
+    }
+
+    synchronized void elect(String name) {
+        step(name + " becomes the leader");
+        server(name).raft().catchUp();
+        announce(NODES.stream().filter(node -> node.name().equals(name)).findAny());
+    }
+
+    synchronized void beginElection() {
+        step("an election begins, and no server knows a leader");
+        announce(Optional.empty());
+    }
+
+    private void announce(Optional<ClusterNode> leader) {
+        term++;
+        servers.values().stream()
+                .filter(server -> !server.isCutOff())
+                .forEach(server -> server.learn(term, leader));
+    }
+
+    void kill(String name) {
+        server(name).become(State.DEAD, "dies");
+    }
+
+    /// Starts a server again on its log: from `snapshot` if there is one, then command by command.
+    synchronized void restart(String name, Optional<ScriptedRaft.Snapshot> snapshot)
+            throws IOException {
+        step(name + (snapshot.isPresent() ? " restarts from a snapshot" : " restarts"));
+        server(name).boot(wiring);
+        if (snapshot.isPresent()) {
+            server(name).raft().restore(snapshot.get());
+        }
+        server(name).raft().catchUp();
+    }
+
+    /// Applies `command` on every server that is well, and returns its result on `leader`.
+    synchronized long commit(Bytes command, ScriptedRaft leader) {
+        commands.add(command);
+        long result = leader.catchUp();
+        servers.values().stream()
+                .filter(server -> server.state() == State.WELL)
+                .forEach(server -> server.raft().catchUp());
+        return result;
+    }
+
+    synchronized List<Bytes> commands() {
+        return List.copyOf(commands);
+    }
+
+    /// Runs `event` when `more` further calls have arrived, so that no script needs a clock.
+    synchronized void afterCalls(int more, Runnable event) {
+        afterCalls.put(calls.size() + more, event);
+    }
+
+    synchronized void called(String method, String server) {
+        afterCalls.getOrDefault(calls.size(), () -> {}).run();
+        calls.add(method + " " + server);
+    }
+
+    /// How many calls so far begin with `call`: `Produce`, or `Produce a`.
+    synchronized long calls(String call) {
+        return calls.stream().filter(made -> made.startsWith(call)).count();
+    }
+
+    synchronized void step(String step) {
+        steps.add(step);
+    }
+
+    synchronized List<String> steps() {
+        return List.copyOf(steps);
+    }
+
+    synchronized void thrown(RuntimeException failure) {
+        thrown = thrown == null ? failure : thrown;
+    }
+
+    /// What has happened so far. The cause is what a server has thrown, or else `cause`.
+    synchronized Story story(String broken, String advice, @Nullable Throwable cause) {
+        List<String> shown = new ArrayList<>(steps);
+        if (shown.size() > STEPS_SHOWN) {
+            List<String> middle =
+                    shown.subList(STEPS_SHOWN / 2, shown.size() - STEPS_SHOWN / 2 + 1);
+            int leftOut = middle.size();
+            middle.clear();
+            middle.add("… and %s more steps".formatted(leftOut));
+        }
+        Story story = new Story(broken, shown, advice);
+        story.initCause(thrown == null ? cause : thrown);
+        return story;
+    }
+
+    void require(boolean holds, String broken, String advice) {
+        if (!holds) {
+            throw story(broken, advice, null);
+        }
+    }
+
+    /// Fails unless the log of the server `name` is `expected`.
+    void requireLog(String name, List<String> expected, String advice) {
+        List<String> found = server(name).records();
+        require(
+                found.equals(expected),
+                "The log of %s should be %s, but it is %s.".formatted(name, expected, found),
+                advice);
+    }
+
+    @Override
+    public void close() {
+        List<ManagedChannel> opened;
+        synchronized (this) {
+            opened = List.copyOf(channels);
+        }
+        opened.forEach(ManagedChannel::shutdownNow);
+        listening.forEach(Server::shutdownNow);
+    }
+}

@@ -1,0 +1,167 @@
+package proglog.course.client;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import proglog.Bytes;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.CommandLog;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusStats;
+import proglog.consensus.Leadership;
+import proglog.consensus.NotLeaderException;
+import proglog.consensus.StateMachine;
+
+/// Stands in for Raft on one server: a command is committed at once, and the script names the
+/// leader. For many threads; the cluster is the lock.
+final class ScriptedRaft implements Consensus<Long> {
+
+    // Long enough for a server that does not wait for the barrier to answer too early.
+    private static final long BARRIER_MILLIS = 50;
+
+    private final ScriptedCluster cluster;
+    private final ScriptedServer server;
+    private final StateMachine<Long> machine;
+    private int applied; // how many of the cluster's commands
+
+    /// The state of a machine after `applied` commands.
+    record Snapshot(int applied, Bytes state) {}
+
+    ScriptedRaft(ScriptedCluster cluster, ScriptedServer server, StateMachine<Long> machine) {
+        this.cluster = cluster;
+        this.server = server;
+        this.machine = machine;
+    }
+
+    @Override
+    public CompletableFuture<Long> propose(long term, Bytes command) {
+        if (command.isEmpty() || command.byteAt(0) < 0) {
+            throw new IllegalArgumentException(
+                    "a command begins with a byte from 0 to 127: " + command);
+        }
+        synchronized (cluster) {
+            Leadership known = leadership();
+            if (!known.isSelf() || known.term() != term) {
+                return CompletableFuture.failedFuture(
+                        new NotLeaderException(server.name(), known.leader()));
+            }
+            if (server.isCutOff()) {
+                return CompletableFuture.failedFuture(
+                        new OutcomeUnknownException("no majority has answered"));
+            }
+            return CompletableFuture.completedFuture(cluster.commit(command, this));
+        }
+    }
+
+    /// Applies the committed commands that are missing here, and returns the last result.
+    long catchUp() {
+        synchronized (cluster) {
+            long result = -1;
+            for (List<Bytes> commands = cluster.commands(); applied < commands.size(); ) {
+                Bytes command = commands.get(applied++);
+                try {
+                    result = machine.apply(applied, command);
+                } catch (RuntimeException failure) {
+                    cluster.thrown(failure);
+                    throw failure;
+                }
+            }
+            return result;
+        }
+    }
+
+    Snapshot save() throws IOException {
+        var state = new ByteArrayOutputStream();
+        machine.snapshot(state);
+        return new Snapshot(applied, Bytes.wrap(state.toByteArray()));
+    }
+
+    void restore(Snapshot snapshot) throws IOException {
+        machine.restore(new ByteArrayInputStream(snapshot.state().toByteArray()));
+        applied = snapshot.applied();
+    }
+
+    @Override
+    public CompletableFuture<Void> barrier() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    if (server.isCutOff()) {
+                        throw new LogUnavailableException("no majority has answered");
+                    }
+                    catchUp();
+                },
+                CompletableFuture.delayedExecutor(BARRIER_MILLIS, MILLISECONDS));
+    }
+
+    @Override
+    public Leadership leadership() {
+        return server.leadership();
+    }
+
+    @Override
+    public List<ClusterNode> nodes() {
+        return ScriptedCluster.NODES;
+    }
+
+    @Override
+    public Registration listen(Consumer<Leadership> listener) {
+        return server.listen(listener);
+    }
+
+    @Override
+    public Registration watchNodes(Runnable listener) {
+        listener.run();
+        return () -> {};
+    }
+
+    @Override
+    public ClusterNode awaitLeader(Duration timeout) {
+        return leadership().leader().orElseThrow(() -> new LogUnavailableException("no leader"));
+    }
+
+    @Override
+    public CompletableFuture<Void> addVoter(ClusterNode node) {
+        throw notScripted();
+    }
+
+    @Override
+    public CompletableFuture<Void> removeVoter(String name) {
+        throw notScripted();
+    }
+
+    @Override
+    public CompletableFuture<Void> transferLeadership(String name) {
+        throw notScripted();
+    }
+
+    @Override
+    public CompletableFuture<Void> snapshot() {
+        throw notScripted();
+    }
+
+    @Override
+    public ConsensusStats stats() {
+        throw notScripted();
+    }
+
+    @Override
+    public Optional<CommandLog> commands() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+
+    private static IllegalStateException notScripted() {
+        return new IllegalStateException("the checks of chapter 9 do not script this part of Raft");
+    }
+}

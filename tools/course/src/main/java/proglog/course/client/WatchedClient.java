@@ -1,0 +1,80 @@
+package proglog.course.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import proglog.Deadline;
+import proglog.course.Client;
+
+/// Calls the reader's client, and turns an append that fails or never ends into a story. For one
+/// thread at a time.
+record WatchedClient(ScriptedCluster cluster, Client client) implements AutoCloseable {
+
+    /// A time that no scripted call or election comes near.
+    static final Duration AMPLE = Duration.ofHours(1);
+
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final int MOST_CALLS = 400;
+
+    /// Appends `values`, which must succeed, and returns the offset.
+    long append(String advice, String... values) throws InterruptedException {
+        try {
+            long offset = run(advice, values);
+            cluster.step("the append returns " + offset);
+            return offset;
+        } catch (ExecutionException failure) {
+            cluster.step("the append throws " + failure.getCause());
+            throw cluster.story(
+                    "An append failed that should succeed.", advice, failure.getCause());
+        }
+    }
+
+    /// Appends `value`, which must fail.
+    void fail(String advice, String value) throws InterruptedException {
+        try {
+            cluster.step("the append returns " + run(advice, value));
+            throw cluster.story(
+                    "An append returned that no server has acknowledged.", advice, null);
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof UnsupportedOperationException unwritten) {
+                throw unwritten;
+            }
+            cluster.step("the append throws " + failure.getCause());
+        }
+    }
+
+    private long run(String advice, String... values)
+            throws ExecutionException, InterruptedException {
+        cluster.step("the program appends " + List.of(values));
+        List<byte[]> bytes = Arrays.stream(values).map(value -> value.getBytes(UTF_8)).toList();
+        FutureTask<Long> append = new FutureTask<>(() -> client.append(bytes));
+        long mostCalls = cluster.calls("") + MOST_CALLS;
+        Thread.ofVirtual().name("append").start(append);
+        try {
+            Deadline.after(LIMIT)
+                    .poll(
+                            Duration.ofMillis(1),
+                            () -> append.isDone() || cluster.calls("") > mostCalls);
+            if (cluster.calls("") > mostCalls) {
+                String broken = "One append made more than %s calls.".formatted(MOST_CALLS);
+                throw cluster.story(broken, advice, null);
+            }
+            if (!append.isDone()) {
+                String broken = "An append has not ended after %s s.".formatted(LIMIT.toSeconds());
+                throw cluster.story(broken, advice, null);
+            }
+            return append.get();
+        } finally {
+            append.cancel(true);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

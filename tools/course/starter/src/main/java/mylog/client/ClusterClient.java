@@ -1,0 +1,31 @@
+package mylog.client;
+
+import java.io.IOException;
+import java.util.List;
+import proglog.course.Client;
+import proglog.course.ClientConfig;
+
+/// Appends at the leader of a cluster. For one thread at a time. The lesson is
+/// `ch09-loadbalance/README.md`.
+public final class ClusterClient implements Client {
+
+    /// Keep `config`. No server need be running yet.
+    public ClusterClient(ClientConfig config) {
+        throw new UnsupportedOperationException("stage 9a");
+    }
+
+    /// Stage 9a: find the leader with `GetServers`, remember it, and call its `Produce`.
+    ///
+    /// Stage 9b: when that fails, find the leader again and repeat the call.
+    ///
+    /// Stage 9c: give the append a producer id and a sequence, the same in every attempt.
+    @Override
+    public long append(List<byte[]> values) throws IOException, InterruptedException {
+        throw new UnsupportedOperationException("stage 9a");
+    }
+
+    @Override
+    public void close() {
+        throw new UnsupportedOperationException("stage 9a");
+    }
+}

@@ -1,0 +1,19 @@
+package mylog.client;
+
+import mylog.consensus.ReplicatedLog;
+import mylog.grpc.LogService;
+import proglog.consensus.Consensus;
+
+/// The service of one node of a cluster. For many threads. The lesson is
+/// `ch09-loadbalance/README.md`.
+public final class ClusterService extends LogService {
+
+    /// @param raft the Raft below `log`
+    public ClusterService(Consensus<Long> raft, ReplicatedLog log) {
+        super(log);
+        throw new UnsupportedOperationException("stage 9a");
+    }
+
+    // Stage 9a: override getServers and consume.
+    // Stage 9c: override append.
+}

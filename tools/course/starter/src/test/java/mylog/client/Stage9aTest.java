@@ -1,0 +1,24 @@
+package mylog.client;
+
+import mylog.consensus.LogMachine;
+import mylog.consensus.ReplicatedLog;
+import proglog.course.Client;
+import proglog.course.ClientConfig;
+import proglog.course.client.FindingChecks;
+import proglog.course.client.Wiring;
+
+final class Stage9aTest extends FindingChecks {
+
+    @Override
+    protected Client client(ClientConfig config) {
+        return new ClusterClient(config);
+    }
+
+    @Override
+    protected Wiring server() {
+        return (local, engine) -> {
+            var raft = engine.apply(new ProducerMachine(new LogMachine(local)));
+            return new ClusterService(raft, new ReplicatedLog(raft, local));
+        };
+    }
+}
