@@ -1,0 +1,198 @@
+package proglog.course.node;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+
+/// Stage 10b: the leader makes voters of the nodes that gossip finds.
+public abstract class JoiningChecks extends NodeChecks {
+
+    private static final ClusterNode A = node("a");
+    private static final ClusterNode B = node("b");
+    private static final ClusterNode C = node("c");
+    private static final String RUN =
+            "Start Gossip with the tag '<raft address> <rpc address>'. On every node, call admit"
+                    + " with gossip.members() every 100 ms, until the node stops.";
+
+    /// One round of the reader's admission.
+    protected abstract void admit(Consensus<?> raft, Map<String, String> members) throws Exception;
+
+    private static ClusterNode node(String name) {
+        return new ClusterNode(name, name + ":8402", name + ":8400");
+    }
+
+    private static Map<String, String> tags(ClusterNode... members) {
+        Map<String, String> tags = new TreeMap<>();
+        Stream.of(members)
+                .forEach(node ->
+                        tags.put(node.name(), node.raftAddress() + " " + node.rpcAddress()));
+        return tags;
+    }
+
+    /// A round on the node `on`, in a cluster of `voters` that `a` leads.
+    private void round(ClusterNode on, List<ClusterNode> voters, Map<String, String> members) {
+        voters.forEach(cluster::addVoter);
+        cluster.step("the voters are " + names(voters));
+        cluster.elect("a");
+        cluster.step("%s calls admit with the members %s".formatted(on.name(), members));
+        try {
+            admit(new FakeRaft(cluster, on, null), members);
+        } catch (UnsupportedOperationException unwritten) {
+            throw unwritten;
+        } catch (Exception failure) {
+            throw cluster.story(
+                    "admit has thrown " + failure,
+                    "Skip a member that cannot be added. The next round tries again.",
+                    failure);
+        }
+    }
+
+    private static List<String> names(List<ClusterNode> nodes) {
+        return nodes.stream().map(ClusterNode::name).toList();
+    }
+
+    private void requireVoters(List<ClusterNode> expected, String advice) {
+        List<ClusterNode> found = cluster.voters();
+        cluster.require(
+                names(found).equals(names(expected)),
+                "The voters should be %s, but are %s.".formatted(names(expected), names(found)),
+                advice);
+        cluster.require(
+                found.equals(expected),
+                "The voters should be %s, but are %s.".formatted(expected, found),
+                "A tag is the Raft address, a space, and the address for clients.");
+    }
+
+    @Test
+    @Order(1)
+    void theLeaderAddsNewMembersOneAtATime() {
+        round(A, List.of(A), tags(A, B, C));
+
+        requireVoters(List.of(A, B, C), "Call raft.addVoter for each, and wait for its future.");
+    }
+
+    @Test
+    @Order(2)
+    void aFollowerAddsNoVoter() {
+        round(B, List.of(A, B), tags(A, B, C));
+
+        cluster.require(
+                cluster.count("addVoter") == 0,
+                "A follower has tried to add a voter.",
+                "Do nothing unless raft.leadership().isSelf().");
+    }
+
+    @Test
+    @Order(3)
+    void aVoterIsNotAddedAgain() {
+        round(A, List.of(A, B), tags(A, B));
+
+        cluster.require(
+                cluster.count("addVoter") == 0,
+                "The leader has added a node that is a voter already.",
+                "Skip the members that are in raft.nodes().");
+    }
+
+    @Test
+    @Order(4)
+    void aDeadMemberKeepsItsVote() {
+        round(A, List.of(A, B, C), tags(A, B));
+
+        requireVoters(
+                List.of(A, B, C),
+                "Never remove a voter. With each removal a majority needs fewer nodes, until one"
+                        + " disk has the only copy.");
+    }
+
+    @Test
+    @Order(5)
+    void aMemberThatDoesNotAnswerHoldsNoOtherUp() {
+        cluster.silence("b", Integer.MAX_VALUE);
+
+        round(A, List.of(A), tags(A, B, C));
+
+        requireVoters(List.of(A, C), "When addVoter fails, go on with the next member.");
+    }
+
+    @Test
+    @Order(6)
+    void aMemberWithAnotherTagIsSkipped() {
+        Map<String, String> members = tags(A, C);
+        members.put("b", "hello");
+
+        round(A, List.of(A), members);
+
+        requireVoters(List.of(A, C), "Skip a member whose tag does not consist of two words.");
+    }
+
+    @Test
+    @Order(7)
+    void nodesFindEachOtherAndEveryLeaderAdmitsThem(@TempDir Path folder) throws IOException {
+        WatchedNode a = leader(folder);
+        WatchedNode b = next(folder);
+        WatchedNode c = next(folder);
+        cluster.silence("b", 1);
+
+        b.start(a);
+        awaitVoters(List.of(a.self(), b.self()));
+        cluster.elect("b");
+        c.start(a);
+
+        awaitVoters(List.of(a.self(), b.self(), c.self()));
+    }
+
+    private void awaitVoters(List<ClusterNode> expected) {
+        if (!eventually(() -> cluster.voters().size() == expected.size())) {
+            cluster.step("%s s pass".formatted(WatchedNode.LIMIT.toSeconds()));
+        }
+        requireVoters(expected, RUN);
+    }
+
+    @Test
+    @Order(8)
+    void closingStopsGossip(@TempDir Path folder) throws Exception {
+        String advice = "Gossip and the thread that admits are parts, too. Close them first.";
+        WatchedNode a = leader(folder);
+
+        a.close(advice);
+
+        cluster.require(
+                eventually(() -> Layout.isFreeForUdp(a.gossipSocket().getPort())),
+                "Gossip still runs after close.",
+                advice);
+        cluster.require(
+                eventually(() -> !a.raft().isAskedWithin(Duration.ofMillis(250))),
+                "A thread still calls admit after close.",
+                advice);
+    }
+
+    @Test
+    @Order(9)
+    void aStartWithoutGossipLeavesNothingOpen(@TempDir Path folder) throws IOException {
+        String advice = "If Gossip fails to start, close the other parts, and throw the failure.";
+        WatchedNode a = next(folder);
+
+        try (var _ = new DatagramSocket(a.gossipSocket())) {
+            cluster.step("another program has a's gossip port");
+            a.start();
+            throw cluster.story("The start has returned, but a cannot gossip.", advice, null);
+        } catch (IOException failure) {
+            cluster.step("the start throws " + failure);
+        }
+
+        cluster.require(
+                !a.runsRaft() && eventually(() -> Layout.isFree(a.rpcSocket())),
+                "Raft or the server still runs after the failed start.",
+                advice);
+    }
+}

@@ -1,0 +1,188 @@
+package proglog.course.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import proglog.Deadline;
+import proglog.consensus.ClusterNode;
+import proglog.course.Engines;
+
+/// Nodes in processes of their own, which end with this one however it ends. It signals only the
+/// processes that it has started.
+final class Processes implements Nodes, AutoCloseable {
+
+    private static final Duration START_LIMIT = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final int EXIT_SECONDS = 30;
+    private static final int LINES_SHOWN = 12;
+    private static final List<String> FLAGS =
+            List.of(
+                    "-XX:TieredStopAtLevel=1", // three JVMs start at once, so start cheaply
+                    "-XX:+UseSerialGC",
+                    "-Dio.netty.jfr.enabled=false",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow");
+
+    private final Class<?> main;
+    private final Layout layout;
+    private final Map<ClusterNode, Child> children = new ConcurrentHashMap<>();
+    private boolean isClosed; // guarded by this
+
+    /// @param outputFrom the size of the node's log file when it was started
+    private record Child(Process process, AtomicBoolean isReady, long outputFrom) {}
+
+    private Processes(Class<?> main, Layout layout) {
+        this.main = main;
+        this.layout = layout;
+    }
+
+    /// Prepares the files, and starts no node yet.
+    ///
+    /// @param main a class whose `main` passes its arguments to [Launcher#run]
+    static Processes open(Class<?> main, Layout layout) throws IOException {
+        layout.requireFreePorts();
+        Files.createDirectories(layout.folder());
+        Engines.certificates(Layout.certs(layout.folder()));
+        return new Processes(main, layout);
+    }
+
+    @Override
+    public List<ClusterNode> all() {
+        return layout.nodes();
+    }
+
+    @Override
+    public void start(List<ClusterNode> nodes) throws IOException {
+        for (ClusterNode node : nodes) {
+            spawn(node);
+        }
+        Deadline deadline = Deadline.after(START_LIMIT);
+        for (ClusterNode node : nodes) {
+            Child child = child(node).orElseThrow(() -> new IOException("the cluster is stopped"));
+            deadline.poll(POLL, () -> child.isReady().get() || !child.process().isAlive());
+            if (!child.isReady().get()) {
+                throw failure(node, child, "did not start");
+            }
+        }
+    }
+
+    private synchronized void spawn(ClusterNode node) throws IOException {
+        if (isClosed) {
+            return;
+        }
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(FLAGS);
+        command.add(main.getName());
+        command.addAll(NodeProcess.arguments(layout, node));
+        File output = layout.output(node).toFile();
+        long outputFrom = output.length();
+        var builder = new ProcessBuilder(command).redirectError(Redirect.appendTo(output));
+        builder.environment().put("CLASSPATH", classPath());
+        Child child = new Child(builder.start(), new AtomicBoolean(), outputFrom);
+        children.put(node, child);
+        Thread.ofPlatform().daemon().name("ready-" + node.name()).start(() -> listen(child));
+    }
+
+    // In this process's order, so the reader's proglog.raft comes before the library's.
+    private String classPath() {
+        List<String> entries = new ArrayList<>();
+        if (main.getClassLoader() instanceof URLClassLoader loader) {
+            Arrays.stream(loader.getURLs())
+                    .forEach(url -> entries.add(Path.of(URI.create(url.toString())).toString()));
+        }
+        entries.add(System.getProperty("java.class.path"));
+        return String.join(File.pathSeparator, entries);
+    }
+
+    private static void listen(Child child) {
+        try (BufferedReader said = child.process().inputReader(UTF_8)) {
+            for (String line = said.readLine(); line != null; line = said.readLine()) {
+                child.isReady().compareAndSet(false, line.equals(NodeProcess.READY));
+            }
+        } catch (IOException _) {
+            // The process was killed.
+        }
+    }
+
+    private Optional<Child> child(ClusterNode node) {
+        return Optional.ofNullable(children.get(node));
+    }
+
+    /// The process of `node`, unless it was killed from here.
+    Optional<Process> process(ClusterNode node) {
+        return child(node).map(Child::process);
+    }
+
+    @Override
+    public synchronized void kill(List<ClusterNode> nodes) {
+        List<Process> killed = nodes.stream().flatMap(node -> process(node).stream()).toList();
+        nodes.forEach(children::remove);
+        killed.forEach(Process::destroyForcibly);
+        try {
+            for (Process process : killed) {
+                process.waitFor(EXIT_SECONDS, SECONDS);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt(); // they have their signal, and end without us
+        }
+    }
+
+    @Override
+    public void requireRunning() throws IOException {
+        for (var entry : children.entrySet()) {
+            if (!entry.getValue().process().isAlive()) {
+                throw failure(entry.getKey(), entry.getValue(), "has ended by itself");
+            }
+        }
+    }
+
+    private IOException failure(ClusterNode node, Child child, String what) throws IOException {
+        byte[] all = Files.readAllBytes(layout.output(node));
+        int from = (int) Math.min(child.outputFrom(), all.length);
+        // Of a stack trace, the lines that a reader can act on.
+        List<String> lines =
+                new String(all, from, all.length - from, UTF_8)
+                        .lines()
+                        .filter(line ->
+                                !line.matches(
+                                        "\\s+(\\.\\.\\.|at (?!mylog\\.|proglog\\.raft\\.)).*"))
+                        .toList();
+        List<String> last = lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
+        return new IOException(
+                "node %s %s. The end of %s:\n%s"
+                        .formatted(
+                                node.name(), what, layout.output(node), String.join("\n", last)));
+    }
+
+    @Override
+    public ManagedChannel connect(String address) {
+        return Grpc.newChannelBuilder(address, InsecureChannelCredentials.create()).build();
+    }
+
+    /// Kills all nodes. Any thread may call it.
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        kill(all());
+    }
+}

@@ -1,0 +1,208 @@
+package proglog.course.node;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.StateMachine;
+import proglog.course.NodeConfig;
+import proglog.course.RunningNode;
+import proglog.v1.ConsumeRequest;
+import proglog.v1.LogGrpc;
+import proglog.v1.ProduceRequest;
+
+/// The reader's node on a [FakeRaft] and on real ports, with a client for it. It turns a call that
+/// fails or never ends into a story. For one thread at a time.
+final class WatchedNode {
+
+    /// The longest wait of a check.
+    static final Duration LIMIT = Duration.ofSeconds(15);
+
+    private final FakeCluster cluster;
+    private final RunningNode.Starter starter;
+    private final ClusterNode self;
+    private final Path folder;
+    private Duration grace = Duration.ofMillis(100);
+    private @Nullable RunningNode node;
+    private @Nullable ManagedChannel channel;
+    private volatile @Nullable FakeRaft raft;
+    private volatile @Nullable ConsensusConfig raftConfig;
+
+    WatchedNode(FakeCluster cluster, RunningNode.Starter starter, ClusterNode self, Path folder) {
+        this.cluster = cluster;
+        this.starter = starter;
+        this.self = self;
+        this.folder = folder;
+    }
+
+    ClusterNode self() {
+        return self;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    InetSocketAddress rpcSocket() {
+        return new InetSocketAddress(Layout.HOST, Layout.port(self.rpcAddress()));
+    }
+
+    InetSocketAddress gossipSocket() {
+        return new InetSocketAddress(Layout.HOST, Layout.port(self.raftAddress()));
+    }
+
+    /// Sets the grace period of later starts.
+    void allow(Duration grace) {
+        this.grace = grace;
+    }
+
+    /// Starts the node: as the founder if it has no seeds.
+    void start(WatchedNode... seeds) throws IOException {
+        boolean isFounder = seeds.length == 0;
+        cluster.step(self.name() + (isFounder ? " starts as the founder" : " starts, to join"));
+        List<InetSocketAddress> others =
+                List.of(seeds).stream().map(WatchedNode::gossipSocket).toList();
+        int gossipPort = gossipSocket().getPort();
+        node =
+                starter.start(
+                        new NodeConfig(
+                                self, folder, isFounder, gossipPort, others, grace, this::engine));
+        cluster.require(
+                raft != null,
+                "The node has started without Raft.",
+                "Start Raft with config.engine().start(…).");
+    }
+
+    private Consensus<Long> engine(ConsensusConfig config, StateMachine<Long> machine) {
+        raftConfig = config;
+        if (cluster.voters().isEmpty()) {
+            config.founders().forEach(cluster::addVoter);
+        }
+        raft = new FakeRaft(cluster, config.self(), machine);
+        return raft();
+    }
+
+    RunningNode node() {
+        return Objects.requireNonNull(node);
+    }
+
+    FakeRaft raft() {
+        return Objects.requireNonNull(raft);
+    }
+
+    /// Whether the node has started a Raft and not closed it.
+    boolean runsRaft() {
+        return raft != null && !raft().isClosed();
+    }
+
+    ConsensusConfig raftConfig() {
+        return Objects.requireNonNull(raftConfig);
+    }
+
+    ManagedChannel channel() {
+        if (channel == null) {
+            channel =
+                    Grpc.newChannelBuilder(self.rpcAddress(), InsecureChannelCredentials.create())
+                            .build();
+        }
+        return channel;
+    }
+
+    /// An append by producer 7.
+    static ProduceRequest request(long sequence, String value) {
+        return ProduceRequest.newBuilder()
+                .setProducerId(7)
+                .setSequence(sequence)
+                .addValues(ByteString.copyFromUtf8(value))
+                .build();
+    }
+
+    long produce(long sequence, String value, String advice) {
+        cluster.step("a client appends '%s' with sequence %s".formatted(value, sequence));
+        return call(advice, stub -> stub.produce(request(sequence, value))).getOffset();
+    }
+
+    String consume(long offset, String advice) {
+        cluster.step("a client reads offset %s on %s".formatted(offset, self.name()));
+        var request = ConsumeRequest.newBuilder().setOffset(offset).build();
+        return call(advice, stub -> stub.consume(request)).getRecord().getValue().toStringUtf8();
+    }
+
+    <A> A call(String advice, Function<LogGrpc.LogBlockingStub, A> call) {
+        try {
+            return call.apply(LogGrpc.newBlockingStub(channel()).withDeadlineAfter(LIMIT));
+        } catch (StatusRuntimeException failure) {
+            throw cluster.story("A call failed with " + failure.getMessage(), advice, failure);
+        }
+    }
+
+    /// Calls the node's `close` on another thread.
+    Future<?> beginClose() {
+        cluster.step(self.name() + " is told to stop");
+        RunningNode stopping = node();
+        FutureTask<Boolean> closing =
+                new FutureTask<>(() -> {
+                    stopping.close();
+                    return true;
+                });
+        Thread.ofPlatform().daemon().name("close").start(closing);
+        return closing;
+    }
+
+    /// Closes the node, which must succeed.
+    void close(String advice) throws InterruptedException {
+        await(beginClose(), "close", advice);
+        disconnect();
+    }
+
+    /// Waits for `work`, which must succeed.
+    void await(Future<?> work, String name, String advice) throws InterruptedException {
+        try {
+            work.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException failure) {
+            throw cluster.story(
+                    "%s has failed with %s".formatted(name, failure.getCause()),
+                    advice,
+                    failure.getCause());
+        } catch (TimeoutException _) {
+            String broken = "%s has not ended after %s s.".formatted(name, LIMIT.toSeconds());
+            throw cluster.story(broken, advice, null);
+        }
+    }
+
+    private void disconnect() {
+        if (channel != null) {
+            channel.shutdownNow();
+            channel = null;
+        }
+    }
+
+    /// Ends whatever a check has left running.
+    void abandon() throws InterruptedException {
+        disconnect();
+        try {
+            if (runsRaft() && node != null) {
+                beginClose().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            }
+        } catch (ExecutionException | TimeoutException _) {
+            // The checks of close report that.
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/// Runs and checks the node of chapter 10.
+///
+/// [Launcher] is `./learn run 10`: it starts the reader's node in three [Processes]. [Kills] kills
+/// them under load, and an [Audit] compares their logs with what was acknowledged. The other checks
+/// run the node in their own process, on a [FakeCluster] in the place of Raft.
+@NullMarked
+package proglog.course.node;
+
+import org.jspecify.annotations.NullMarked;
