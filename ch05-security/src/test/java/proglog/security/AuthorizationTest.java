@@ -16,7 +16,7 @@ import proglog.LoggedLines;
 @Tag("task-5.4")
 final class AuthorizationTest {
 
-    private static final String SECTION = "see README.md, Task 5.4";
+    private static final String SECTION = "see TASKS.md, Task 5.4";
 
     private final SwitchableAuthorizer rules = new SwitchableAuthorizer();
     private final GuardedService service = new GuardedService(rules);
@@ -45,7 +45,7 @@ final class AuthorizationTest {
         assertThat(call.end())
                 .as(SECTION)
                 .isEqualTo("PERMISSION_DENIED: nobody is not permitted to %s *".formatted(phrase));
-        assertThat(service.wasReached()).as(SECTION).isFalse();
+        assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
     }
 
     @ParameterizedTest
@@ -58,6 +58,28 @@ final class AuthorizationTest {
         assertThat(call.end())
                 .as(SECTION)
                 .isEqualTo("PERMISSION_DENIED: " + method + " is open to no one");
+        assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
+    }
+
+    @Test
+    void escapesTheNameOfAnUnlistedMethod() {
+        assertThat(endOf(new Authorization(rules), "a.Service/two\nlines"))
+                .as(SECTION)
+                .isEqualTo("PERMISSION_DENIED: a.Service/two\\u{a}lines is open to no one");
+    }
+
+    @Test
+    void auditsAnUnknownSubjectAndAnUnlistedMethod() {
+        try (LoggedLines audit = LoggedLines.of("proglog.audit")) {
+            service.startWithoutSubject(FakeCall.to("log.v1.Log/Produce"));
+            service.start(FakeCall.to("log.v1.Log/Truncate"));
+
+            assertThat(audit.lines())
+                    .as("the audit log")
+                    .satisfiesExactly(
+                            line -> assertThat(line).startsWith("INFO unauthenticated "),
+                            line -> assertThat(line).contains("\"nobody\" action=none "));
+        }
     }
 
     @Test
@@ -99,7 +121,7 @@ final class AuthorizationTest {
 
         service.start(FakeCall.to("grpc.health.v1.Health/Check"));
 
-        assertThat(service.wasReached()).as(SECTION).isTrue();
+        assertThat(service.wasReached()).as("whether a health check reached the service").isTrue();
     }
 
     @Test
@@ -109,6 +131,7 @@ final class AuthorizationTest {
         service.startWithoutSubject(call);
 
         assertThat(call.end()).as(SECTION).startsWith("UNAUTHENTICATED");
+        assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
     }
 
     @Test

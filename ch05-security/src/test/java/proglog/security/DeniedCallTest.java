@@ -7,9 +7,11 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A call whose right was revoked.
+@Tag("task-5.5")
 final class DeniedCallTest {
 
     private final SwitchableAuthorizer rules = new SwitchableAuthorizer();
@@ -38,7 +40,7 @@ final class DeniedCallTest {
         listener.onReady();
 
         assertThat(service.call().isReady()).isFalse();
-        assertThat(service.call().isCancelled()).isTrue();
+        assertThat(service.call().isCancelled()).as("whether the call is denied").isTrue();
         assertThat(service.events).isEmpty();
     }
 

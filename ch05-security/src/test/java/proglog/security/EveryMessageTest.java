@@ -17,7 +17,7 @@ import proglog.LoggedLines;
 @Tag("task-5.5")
 final class EveryMessageTest {
 
-    private static final String SECTION = "see README.md, Task 5.5";
+    private static final String SECTION = "see TASKS.md, Task 5.5";
     private static final String DENIED_PRODUCE =
             "PERMISSION_DENIED: nobody is not permitted to produce to *";
     private static final String DENIED_CONSUME =

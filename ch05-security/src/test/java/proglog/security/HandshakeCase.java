@@ -43,7 +43,11 @@ record HandshakeCase(
             String seen = client.failure();
 
             String at = HERE + ":" + server.port();
-            assertThat(seen.isEmpty()).isEqualTo(clientSees().isEmpty());
+            if (clientSees().isEmpty()) {
+                assertThat(seen).as("why the handshake of %s failed", name).isEmpty();
+            } else {
+                assertThat(seen).withFailMessage("%s was not refused", name).isNotEmpty();
+            }
             assertThat(seen).contains(in(ours, clientSees()).replace("<server>", at));
             if (serverLogs().isEmpty()) {
                 assertThat(logged.lines()).isEmpty();

@@ -1,5 +1,6 @@
 package proglog.security;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.security.HandshakeCase.HERE;
 import static proglog.security.HandshakeCase.REFUSED;
 import static proglog.security.HandshakeCase.UNKNOWN;
@@ -13,10 +14,12 @@ import static proglog.security.HandshakeCase.trusting;
 
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -135,5 +138,14 @@ final class HandshakeTest {
     @MethodSource("cases")
     void isAcceptedOrRefusedForAReason(HandshakeCase given) throws IOException {
         given.run(folder);
+    }
+
+    @Test
+    void aClientOffersOnlyTls13() throws IOException {
+        try (MutualTls tls = open(Pki.in(folder).issue("peer", Role.PEER, HERE))) {
+            SslHandler client = (SslHandler) tls.callPeer(HERE, 1); // connects to nothing
+
+            assertThat(client.engine().getEnabledProtocols()).containsExactly("TLSv1.3");
+        }
     }
 }

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 @Tag("task-5.4")
 final class PermitTest {
 
-    private static final String SECTION = "see README.md, Task 5.4";
     private static final Subject ALICE = new Subject("alice");
 
     private final SwitchableAuthorizer rules = new SwitchableAuthorizer();
@@ -17,22 +16,22 @@ final class PermitTest {
 
     @Test
     void holdsWhileTheRulesPermitIt() {
-        assertThat(permit.holds()).as(SECTION).isTrue();
+        assertThat(permit.holds()).as("holds() while the rules permit the call").isTrue();
 
         rules.permitAll(false);
-        assertThat(permit.holds()).as(SECTION).isFalse();
+        assertThat(permit.holds()).as("holds() after the right was revoked").isFalse();
 
         rules.permitAll(true);
-        assertThat(permit.holds()).as(SECTION).isTrue();
+        assertThat(permit.holds()).as("holds() after the right was restored").isTrue();
     }
 
     @Test
     void asksOnceWhileTheRulesDoNotChange() {
         for (int i = 0; i < 100; i++) {
-            assertThat(permit.holds()).as(SECTION).isTrue();
+            assertThat(permit.holds()).as("holds() while the rules permit the call").isTrue();
         }
 
-        assertThat(rules.asked).as(SECTION).hasValue(1);
+        assertThat(rules.asked).as("how often the rules were asked").hasValue(1);
     }
 
     @Test
@@ -42,16 +41,16 @@ final class PermitTest {
         rules.permitAll(true);
         permit.holds();
 
-        assertThat(rules.asked).as(SECTION).hasValue(2);
+        assertThat(rules.asked).as("how often the rules were asked").hasValue(2);
     }
 
     @Test
     void needsOnlyOneOfSeveralActions() {
         Permit servers = permit("log.v1.Log/GetServers", only(Action.PRODUCE));
 
-        assertThat(servers.holds()).as(SECTION).isTrue();
+        assertThat(servers.holds()).as("holds() with one of two actions").isTrue();
         assertThat(permit("log.v1.Log/Consume", only(Action.PRODUCE)).holds())
-                .as(SECTION)
+                .as("holds() with another action")
                 .isFalse();
     }
 
@@ -70,8 +69,10 @@ final class PermitTest {
                             }
                         });
 
-        assertThat(racing.holds()).as(SECTION).isTrue();
-        assertThat(racing.holds()).as(SECTION).isFalse();
+        assertThat(racing.holds()).as("holds() at first").isTrue();
+        assertThat(racing.holds())
+                .as("holds() after the rules changed during the last question")
+                .isFalse();
     }
 
     private abstract class Rules implements Authorizer {

@@ -21,7 +21,7 @@ import proglog.LoggedLines;
 @Tag("task-5.3")
 final class ReloadedFilesTest {
 
-    private static final String SECTION = "see README.md, Task 5.3";
+    private static final String SECTION = "see TASKS.md, Task 5.3";
 
     private static final Duration NEVER = Duration.ofDays(1);
 
@@ -45,7 +45,7 @@ final class ReloadedFilesTest {
     void readsTheFilesTogether() throws IOException {
         try (ReloadedFiles<String> files = open(NEVER)) {
             assertThat(files.current()).as(SECTION).isEqualTo("a1b1");
-            assertThat(files.check()).as(SECTION).isFalse();
+            assertThat(files.check()).as("check() without a valid change").isFalse();
         }
     }
 
@@ -54,7 +54,7 @@ final class ReloadedFilesTest {
         try (ReloadedFiles<String> files = open(NEVER)) {
             Files.writeString(second, "b2");
 
-            assertThat(files.check()).as(SECTION).isTrue();
+            assertThat(files.check()).as("check() after a valid change").isTrue();
             assertThat(files.current()).as(SECTION).isEqualTo("a1b2");
             assertThat(logged.lines())
                     .as(SECTION)
@@ -70,7 +70,7 @@ final class ReloadedFilesTest {
             Files.writeString(first, "a2");
             Files.setLastModifiedTime(first, time);
 
-            assertThat(files.check()).as(SECTION).isTrue();
+            assertThat(files.check()).as("check() after a valid change").isTrue();
             assertThat(files.current()).as(SECTION).isEqualTo("a2b1");
         }
     }
@@ -81,7 +81,7 @@ final class ReloadedFilesTest {
             Path next = Files.writeString(folder.resolve("next"), "a2");
             Files.move(next, first, StandardCopyOption.ATOMIC_MOVE);
 
-            assertThat(files.check()).as(SECTION).isTrue();
+            assertThat(files.check()).as("check() after a valid change").isTrue();
             assertThat(files.current()).as(SECTION).isEqualTo("a2b1");
         }
     }
@@ -100,7 +100,7 @@ final class ReloadedFilesTest {
             Path next = Files.createSymbolicLink(folder.resolve("..tmp"), Path.of("..2"));
             Files.move(next, link, StandardCopyOption.ATOMIC_MOVE);
 
-            assertThat(files.check()).as(SECTION).isTrue();
+            assertThat(files.check()).as("check() after a valid change").isTrue();
             assertThat(files.current()).as(SECTION).isEqualTo("a2b1");
         }
     }
@@ -110,8 +110,8 @@ final class ReloadedFilesTest {
         try (ReloadedFiles<String> files = open(NEVER)) {
             Files.writeString(first, "bad");
 
-            assertThat(files.check()).as(SECTION).isFalse();
-            assertThat(files.check()).as(SECTION).isFalse();
+            assertThat(files.check()).as("check() without a valid change").isFalse();
+            assertThat(files.check()).as("check() without a valid change").isFalse();
 
             assertThat(files.current()).as(SECTION).isEqualTo("a1b1");
             assertThat(logged.lines())
@@ -138,8 +138,36 @@ final class ReloadedFilesTest {
                     .endsWith("in force: %s does not exist".formatted(second));
 
             Files.writeString(second, "b2");
-            assertThat(files.check()).as(SECTION).isTrue();
+            assertThat(files.check()).as("check() after a valid change").isTrue();
             assertThat(files.current()).as(SECTION).isEqualTo("a1b2");
+        }
+    }
+
+    @Test
+    void logsAFileThatGoesMissingASecondTime() throws IOException {
+        try (ReloadedFiles<String> files = open(NEVER)) {
+            for (int time = 0; time < 2; time++) {
+                Files.delete(second);
+                files.check();
+                Files.writeString(second, "b1");
+                files.check();
+            }
+
+            assertThat(logged.lines()).as("the warnings of two separate losses").hasSize(2);
+        }
+    }
+
+    @Test
+    void isNotTheNewestWhileTheFilesAreInvalid() throws IOException {
+        try (ReloadedFiles<String> files = open(NEVER)) {
+            Files.writeString(first, "bad");
+            files.check();
+            files.check();
+            assertThat(files.isNewest()).as("isNewest() after two checks of a bad file").isFalse();
+
+            Files.writeString(first, "a2");
+            files.check();
+            assertThat(files.isNewest()).as("isNewest() after the file was repaired").isTrue();
         }
     }
 

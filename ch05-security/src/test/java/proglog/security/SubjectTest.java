@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("task-5.1")
 final class SubjectTest {
 
-    private static final String SECTION = "see README.md, Task 5.1";
+    private static final String SECTION = "see TASKS.md, Task 5.1";
 
     @ParameterizedTest
     @CsvSource(

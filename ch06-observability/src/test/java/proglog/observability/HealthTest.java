@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +22,7 @@ import proglog.observability.HealthReport.Finding;
 @Tag("task-6.4")
 final class HealthTest {
 
-    private static final String SECTION = "see README.md, Task 6.4";
+    private static final String SECTION = "see TASKS.md, Task 6.4";
 
     private static final Finding SERVING = new Finding("server", "");
 
@@ -34,7 +35,7 @@ final class HealthTest {
 
     @Test
     void isLiveButNotReadyBeforeItHasStarted() {
-        assertThat(health.live().holds()).as(SECTION).isTrue();
+        assertThat(health.live().holds()).as("whether it is live").isTrue();
         assertThat(health.ready().checks())
                 .as(SECTION)
                 .containsExactly(new Finding("server", "starting"));
@@ -42,7 +43,7 @@ final class HealthTest {
         health.started();
 
         assertThat(health.ready()).as(SECTION).isEqualTo(new HealthReport(List.of(SERVING)));
-        assertThat(health.ready().holds()).as(SECTION).isTrue();
+        assertThat(health.ready().holds()).as("whether it is ready").isTrue();
     }
 
     @Test
@@ -54,7 +55,7 @@ final class HealthTest {
         assertThat(health.ready().checks())
                 .as(SECTION)
                 .containsExactly(new Finding("server", "stopping"));
-        assertThat(health.live().holds()).as(SECTION).isTrue();
+        assertThat(health.live().holds()).as("whether it is live").isTrue();
     }
 
     @Test
@@ -67,7 +68,7 @@ final class HealthTest {
                 .as(SECTION)
                 .containsExactly(SERVING, new Finding("cluster", "no leader"));
         problem = "";
-        assertThat(health.ready().holds()).as(SECTION).isTrue();
+        assertThat(health.ready().holds()).as("whether it is ready").isTrue();
     }
 
     @Test
@@ -77,7 +78,7 @@ final class HealthTest {
         assertThat(health.live().checks())
                 .as(SECTION)
                 .containsExactly(new Finding("threads", "none left"));
-        assertThat(health.ready().holds()).as(SECTION).isFalse();
+        assertThat(health.ready().holds()).as("whether it is ready").isFalse();
     }
 
     @Test
@@ -148,7 +149,7 @@ final class HealthTest {
                 });
 
         for (int asked = 0; asked < 5; asked++) {
-            assertThat(impatient.live().holds()).as(SECTION).isFalse();
+            assertThat(impatient.live().holds()).as("whether it is live").isFalse();
         }
 
         assertThat(runs).as(SECTION).hasValue(1);
@@ -174,6 +175,42 @@ final class HealthTest {
         health.stopping();
         var _ = health.ready();
         assertThat(states).as(SECTION).containsExactly(false, true, false, true, false);
+    }
+
+    @Test
+    void runsItsChecksAtTheSameTime() {
+        Health patient = new Health(Duration.ofSeconds(20));
+        CountDownLatch begun = new CountDownLatch(2);
+        HealthCheck waitsForTheOther =
+                () -> {
+                    begun.countDown();
+                    begun.await();
+                    return Optional.empty();
+                };
+        patient.addLive("first", waitsForTheOther).addLive("second", waitsForTheOther);
+
+        assertThat(patient.live().checks())
+                .as("two checks, each of which waits until the other has begun")
+                .containsExactly(new Finding("first", ""), new Finding("second", ""));
+    }
+
+    @Test
+    void doesNotTellOfReadinessOnceItIsStopping() {
+        List<Boolean> states = new CopyOnWriteArrayList<>();
+        health.started();
+        health.listen(states::add);
+        health.addReady(
+                "log",
+                () -> {
+                    health.stopping();
+                    return Optional.empty();
+                });
+
+        var _ = health.ready();
+
+        assertThat(states)
+                .as("what a listener hears if the process begins to stop during a check")
+                .containsExactly(true, false);
     }
 
     @Test

@@ -17,7 +17,7 @@ import proglog.LogUnavailableException;
 @Tag("task-6.1")
 final class LogSpansTest {
 
-    private static final String SECTION = "see README.md, Task 6.1";
+    private static final String SECTION = "see TASKS.md, Task 6.1";
 
     private final Observed observed = Observed.everything();
     private final LogSpans spans = new LogSpans(observed.telemetry().tracer());
@@ -53,7 +53,9 @@ final class LogSpansTest {
         assertThat(only().getAttributes().get(AttributeKey.longKey("proglog.offset")))
                 .as(SECTION)
                 .isEqualTo(7);
-        assertThat(Span.current().getSpanContext().isValid()).as(SECTION).isFalse();
+        assertThat(Span.current().getSpanContext().isValid())
+                .as("whether a span is still current")
+                .isFalse();
     }
 
     @Test
@@ -76,7 +78,9 @@ final class LogSpansTest {
         assertThat(only().getAttributes().get(AttributeKey.stringKey("error.type")))
                 .as(SECTION)
                 .isEqualTo("unavailable");
-        assertThat(Span.current().getSpanContext().isValid()).as(SECTION).isFalse();
+        assertThat(Span.current().getSpanContext().isValid())
+                .as("whether a span is still current")
+                .isFalse();
     }
 
     private SpanData only() {

@@ -24,6 +24,7 @@ import proglog.CommitLog;
 import proglog.CommitLogContract;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
+import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 
 /// Task 6.2: [MeteredLog#timed] and [MeteredLog#counted]. A metered log keeps the contract of every
@@ -31,7 +32,7 @@ import proglog.OffsetOutOfRangeException;
 @Tag("task-6.2")
 final class MeteredLogTest implements CommitLogContract {
 
-    private static final String SECTION = "see README.md, Task 6.2";
+    private static final String SECTION = "see TASKS.md, Task 6.2";
 
     private final Observed observed = Observed.everything();
     private final CommitLog log = MeteredLog.over(new InMemoryLog(), observed.telemetry());
@@ -107,7 +108,8 @@ final class MeteredLogTest implements CommitLogContract {
         assertThatThrownBy(() -> log.read(7)).isInstanceOf(OffsetOutOfRangeException.class);
         assertThatThrownBy(() -> log.follow(-1)).isInstanceOf(OffsetOutOfRangeException.class);
         log.close();
-        assertThatThrownBy(() -> log.append(Bytes.EMPTY)).isNotNull();
+        assertThatThrownBy(() -> log.append(Bytes.EMPTY))
+                .isInstanceOf(LogUnavailableException.class);
 
         assertThat(
                         metric(Series.FAILURES).getLongSumData().getPoints().stream()
@@ -144,7 +146,7 @@ final class MeteredLogTest implements CommitLogContract {
         try (Scope _ = request.makeCurrent()) {
             log.append(List.of(Bytes.utf8("a"), Bytes.utf8("b")));
             log.read(1);
-            assertThatThrownBy(() -> log.read(9)).isNotNull();
+            assertThatThrownBy(() -> log.read(9)).isInstanceOf(OffsetOutOfRangeException.class);
         }
 
         assertThat(observed.spans())
@@ -161,6 +163,10 @@ final class MeteredLogTest implements CommitLogContract {
                 .containsEntry(AttributeKey.longKey("proglog.records"), 2L)
                 .containsEntry(AttributeKey.longKey("proglog.offset"), 0L)
                 .hasSize(2);
+        assertThat(observed.spans())
+                .as("the offsets in the spans of the append, the read and the failed read")
+                .map(span -> span.getAttributes().get(AttributeKey.longKey("proglog.offset")))
+                .containsExactly(0L, 1L, 9L);
         assertThat(observed.spans().getLast().getStatus())
                 .as(SECTION)
                 .isEqualTo(StatusData.create(StatusCode.ERROR, "offset 9 is outside [0, 2)"));

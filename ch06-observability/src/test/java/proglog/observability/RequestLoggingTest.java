@@ -19,7 +19,9 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
+import proglog.LogUnavailableException;
 import proglog.LoggedLines;
+import proglog.OffsetOutOfRangeException;
 import proglog.grpc.LogServer;
 import proglog.grpc.RemoteLog;
 
@@ -27,7 +29,7 @@ import proglog.grpc.RemoteLog;
 @Tag("task-6.3")
 final class RequestLoggingTest {
 
-    private static final String SECTION = "see README.md, Task 6.3";
+    private static final String SECTION = "see TASKS.md, Task 6.3";
 
     private final Observed observed = Observed.everything();
     private final LoggedLines logged = LoggedLines.allOf(RequestLogging.class);
@@ -59,7 +61,7 @@ final class RequestLoggingTest {
     @Test
     void logsWhyACallFailed() {
         try (CommitLog remote = remote(Duration.ofHours(1))) {
-            assertThatThrownBy(() -> remote.read(7)).isNotNull();
+            assertThatThrownBy(() -> remote.read(7)).isInstanceOf(OffsetOutOfRangeException.class);
         }
 
         assertThat(onlyLine())
@@ -72,7 +74,8 @@ final class RequestLoggingTest {
     void warnsOfAFailureOfTheServer() {
         try (CommitLog remote = remote(Duration.ofHours(1))) {
             log.close();
-            assertThatThrownBy(() -> remote.append(Bytes.utf8("a"))).isNotNull();
+            assertThatThrownBy(() -> remote.append(Bytes.utf8("a")))
+                    .isInstanceOf(LogUnavailableException.class);
         }
 
         assertThat(onlyLine()).as(SECTION).startsWith("WARN log.v1.Log/Produce UNAVAILABLE (");
@@ -112,7 +115,8 @@ final class RequestLoggingTest {
                 observed.serve(
                         log, new RequestLogging(Duration.ofHours(1)), new InvalidDescription());
         try (CommitLog remote = new RemoteLog(observed.channel(server))) {
-            assertThatThrownBy(() -> remote.append(Bytes.utf8("a"))).isNotNull();
+            assertThatThrownBy(() -> remote.append(Bytes.utf8("a")))
+                    .isInstanceOf(IllegalArgumentException.class);
         }
 
         assertThat(onlyLine()).as(SECTION).contains("(a\\u{a}INFO b\\u{1b}[31m)");

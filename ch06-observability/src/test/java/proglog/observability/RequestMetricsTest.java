@@ -20,6 +20,7 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
+import proglog.OffsetOutOfRangeException;
 import proglog.grpc.LogServer;
 import proglog.grpc.RemoteLog;
 import proglog.v1.ConsumeRequest;
@@ -46,7 +47,7 @@ final class RequestMetricsTest {
         try (CommitLog remote = new RemoteLog(observed.channel(server))) {
             remote.append(Bytes.utf8("a"));
             remote.append(Bytes.utf8("b"));
-            assertThatThrownBy(() -> remote.read(7)).isNotNull();
+            assertThatThrownBy(() -> remote.read(7)).isInstanceOf(OffsetOutOfRangeException.class);
         }
 
         Map<String, Long> expected =

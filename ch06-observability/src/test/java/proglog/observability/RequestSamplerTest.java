@@ -20,8 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("task-6.1")
 final class RequestSamplerTest {
 
-    private static final String SECTION = "see README.md, Task 6.1";
-
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
     private static final Context NOBODY = Context.root();
     private static final Context TRACING = client(TraceFlags.getSampled());
@@ -71,7 +69,7 @@ final class RequestSamplerTest {
                         .getDecision();
 
         assertThat(decision == SamplingDecision.RECORD_AND_SAMPLE)
-                .as(SECTION)
+                .as("whether %s of kind %s is traced", one.method, one.kind)
                 .isEqualTo(one.isTraced);
     }
 

@@ -16,6 +16,7 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
+import proglog.OffsetOutOfRangeException;
 import proglog.grpc.LogServer;
 import proglog.grpc.RemoteLog;
 import proglog.v1.LogGrpc;
@@ -110,7 +111,7 @@ final class RequestTracingTest {
     void marksTheSpanOfAFailedCall() {
         LogServer server = observed.serve(new InMemoryLog());
         try (CommitLog remote = new RemoteLog(observed.channel(server))) {
-            assertThatThrownBy(() -> remote.read(7)).isNotNull();
+            assertThatThrownBy(() -> remote.read(7)).isInstanceOf(OffsetOutOfRangeException.class);
         }
 
         assertThat(observed.span("log read", SpanKind.INTERNAL).getStatus().getStatusCode())
