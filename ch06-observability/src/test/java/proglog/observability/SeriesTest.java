@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.Bytes;
 import proglog.CommitLog;
+import proglog.OffsetOutOfRangeException;
 import proglog.grpc.LogServer;
 import proglog.grpc.RemoteLog;
 import proglog.storage.SegmentedLog;
@@ -96,9 +97,10 @@ final class SeriesTest {
     }
 
     @Test
-    void isInTheReadme() throws IOException {
+    void isInTheManual() throws IOException {
         List<String> listed =
-                Files.readAllLines(Path.of("README.md")).stream()
+                Files.readAllLines(Path.of("..", "docs", "metrics.md")).stream()
+                        .takeWhile(line -> !line.equals("### Of a node"))
                         .filter(line -> line.matches("\\| `(rpc|proglog)\\.[a-z.]+` \\|.*"))
                         .map(line -> line.replaceFirst(" \\|[^|]*\\|$", ""))
                         .toList();
@@ -133,7 +135,8 @@ final class SeriesTest {
                     remote.append(Bytes.utf8("value " + i));
                 }
                 remote.read(7);
-                assertThatThrownBy(() -> remote.read(0)).isNotNull();
+                assertThatThrownBy(() -> remote.read(0))
+                        .isInstanceOf(OffsetOutOfRangeException.class);
                 Background.until(() -> observed.sum(Series.RPC_SENT_MESSAGES) >= 9);
                 look.run();
             }

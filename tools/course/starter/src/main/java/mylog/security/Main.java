@@ -7,27 +7,28 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import mylog.grpc.LogService;
 import mylog.storage.FileLog;
 import proglog.course.Log;
 
-/// `./learn run 5 [access list]`: chapter 4's service over TLS, and behind an access list if its
-/// file is named. Paths begin at the project's folder.
+/// `./learn run 5 "$PWD/certs" 'root produce consume' ...`: chapter 4's service over TLS. The
+/// arguments are the folder of certificates, and from stage 5c on the lines of an access list.
 public final class Main {
 
     private Main() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Path certs = Path.of("certs");
-        if (!Files.isDirectory(certs)) {
-            System.err.println("no certificates: ./proglog certs --dir " + certs.toAbsolutePath());
-            System.exit(1);
+        if (arguments.length == 0 || !Files.isDirectory(Path.of(arguments[0]))) {
+            System.err.println("usage: ./proglog certs; ./learn run 5 \"$PWD/certs\" [line ...]");
+            System.exit(2);
         }
         int port = Integer.parseInt(System.getenv().getOrDefault("PROGLOG_PORT", "8400"));
         var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
-        var builder = NettyServerBuilder.forAddress(address, Tls.forServer(certs));
-        if (arguments.length > 0) {
-            builder.intercept(AccessList.parse(Files.readString(Path.of(arguments[0]))));
+        var builder = NettyServerBuilder.forAddress(address, Tls.forServer(Path.of(arguments[0])));
+        List<String> lines = List.of(arguments).subList(1, arguments.length);
+        if (!lines.isEmpty()) {
+            builder.intercept(AccessList.parse(String.join("\n", lines)));
         }
         try (Log log = FileLog.open(Path.of("data", "ch05"), 1 << 20)) {
             Server server = builder.addService(new LogService(log)).build().start();
