@@ -2,6 +2,7 @@ package proglog.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -83,13 +84,14 @@ final class FailingDiskTest {
         try (SegmentedLog log = open()) {
             HeldSync sync = HeldSync.on(disk);
             try (var first = sync.enter(() -> log.append(Bytes.utf8("a")))) {
-                var second = Background.start(() -> log.append(Bytes.utf8("b")));
+                var second =
+                        Background.start(() -> catchThrowable(() -> log.append(Bytes.utf8("b"))));
                 second.awaitBlocked();
                 sync.fail();
 
                 assertThat(first.failure()).isInstanceOf(OutcomeUnknownException.class);
-                assertThat(second.failure())
-                        .as(AFTER_A_FAILED_SYNC)
+                assertThat(second.result())
+                        .withFailMessage("a later append was not refused: " + AFTER_A_FAILED_SYNC)
                         .isInstanceOf(LogUnavailableException.class);
             }
         }

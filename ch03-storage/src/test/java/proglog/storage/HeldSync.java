@@ -1,7 +1,5 @@
 package proglog.storage;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -53,13 +51,12 @@ final class HeldSync {
                 });
         Background.until(() -> syncs.get() > 0 || hasEnded.get());
         if (syncs.get() == 0) {
+            succeed(); // closing the log syncs, too
             caller.result(); // its exception says more
+            throw new AssertionError(
+                    "the append returned without a sync, so a power cut would lose it; see"
+                            + " TASKS.md, Task 3.6");
         }
-        assertThat(syncs.get())
-                .withFailMessage(
-                        "the append returned without a sync, so a power cut would lose it; see"
-                                + " TASKS.md, Task 3.6")
-                .isPositive();
         return caller;
     }
 
