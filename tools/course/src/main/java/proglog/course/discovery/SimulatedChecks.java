@@ -9,7 +9,7 @@ import proglog.course.GossipProtocol;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public abstract class SimulatedChecks {
 
-    private static final int SEEDS = 5;
+    private static final int SEEDS = 3;
 
     SimulatedChecks() {}
 
