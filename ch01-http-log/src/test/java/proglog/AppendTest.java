@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.1")
 final class AppendTest {
 
-    private static final String SECTION = "see README.md, Task 1.1";
+    private static final String SECTION = "see TASKS.md, Task 1.1";
 
     private final HoldingClock clock = new HoldingClock();
     private final InMemoryLog log = new InMemoryLog(clock);
@@ -65,7 +65,7 @@ final class AppendTest {
         clock.release();
 
         assertThat(writer.result()).as(SECTION).isZero();
-        assertThat(before.isEmpty()).as(SECTION).isTrue();
+        assertThat(before.next()).as("the mark before the first record was stored").isZero();
         assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(0, 1));
     }
 

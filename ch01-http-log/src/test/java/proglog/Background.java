@@ -17,6 +17,8 @@ public final class Background<T> implements AutoCloseable {
     // Less than a test may take, so that the failure says what it waited for. A process that a test
     // has started needs most of it when others keep the processors busy.
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    // Less than the 30 s after which ./learn ends a test, so that a reader sees the explanation.
+    private static final Duration TASK_TIMEOUT = Duration.ofSeconds(25);
     private static final long SHORTEST_PAUSE = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -37,11 +39,20 @@ public final class Background<T> implements AutoCloseable {
     /// Waits until `condition` is true. The longer that takes, the less often it looks: the
     /// processors are for what it waits for.
     public static void until(BooleanSupplier condition) {
+        until(condition, TIMEOUT, "it did not happen within " + TIMEOUT);
+    }
+
+    /// The same for the test of a task: `otherwise` tells a reader what is wrong.
+    public static void until(BooleanSupplier condition, String otherwise) {
+        until(condition, TASK_TIMEOUT, otherwise);
+    }
+
+    private static void until(BooleanSupplier condition, Duration timeout, String otherwise) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             long waited = System.nanoTime() - start;
-            if (waited > TIMEOUT.toNanos()) {
-                throw new AssertionError("it did not happen within " + TIMEOUT);
+            if (waited > timeout.toNanos()) {
+                throw new AssertionError(otherwise);
             }
             LockSupport.parkNanos(Math.clamp(waited / 10, SHORTEST_PAUSE, LONGEST_PAUSE));
         }
@@ -51,7 +62,8 @@ public final class Background<T> implements AutoCloseable {
     public void awaitBlocked() {
         until(() -> isBlocked(thread.getState()));
         if (task.isDone()) {
-            throw new AssertionError("it should wait, but it has ended");
+            throw new AssertionError(
+                    "a thread should wait for a lock or a condition here, but its call has ended");
         }
     }
 
@@ -67,6 +79,12 @@ public final class Background<T> implements AutoCloseable {
         return state == Thread.State.WAITING
                 || state == Thread.State.TIMED_WAITING
                 || state == Thread.State.TERMINATED;
+    }
+
+    /// Waits until `work` has ended: `otherwise` tells a reader why it may not have.
+    public Background<T> ended(String otherwise) {
+        until(task::isDone, otherwise);
+        return this;
     }
 
     /// Interrupts the thread.

@@ -93,7 +93,7 @@ public interface CommitLogContract extends FollowContract, SharedLogContract {
             assertThatThrownBy(behind::await)
                     .isInstanceOf(LogUnavailableException.class)
                     .hasMessage("not appended: one before it failed");
-            assertThat(log.offsets().isEmpty()).isTrue();
+            assertThat(log.offsets().isEmpty()).as("nothing is appended").isTrue();
         }
     }
 
@@ -172,7 +172,7 @@ public interface CommitLogContract extends FollowContract, SharedLogContract {
 
             assertThatThrownBy(() -> log.append(Batch.of(Bytes.utf8("late")), passed))
                     .isInstanceOf(LogUnavailableException.class);
-            assertThat(log.offsets().isEmpty()).isTrue();
+            assertThat(log.offsets().isEmpty()).as("nothing is appended").isTrue();
         }
     }
 
@@ -186,7 +186,7 @@ public interface CommitLogContract extends FollowContract, SharedLogContract {
             } finally {
                 assertThat(Thread.interrupted()).as("the interrupt is kept").isTrue();
             }
-            assertThat(log.offsets().isEmpty()).isTrue();
+            assertThat(log.offsets().isEmpty()).as("nothing is appended").isTrue();
         }
     }
 

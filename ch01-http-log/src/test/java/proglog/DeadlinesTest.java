@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.4")
 final class DeadlinesTest {
 
-    private static final String SECTION = "see README.md, Task 1.4";
+    private static final String SECTION = "see TASKS.md, Task 1.4";
 
     private final InMemoryLog log = new InMemoryLog();
     private final HighWaterMark mark = new HighWaterMark(3);
@@ -23,7 +23,7 @@ final class DeadlinesTest {
         assertThatThrownBy(() -> log.append(Batch.of(Bytes.utf8("late")), passed))
                 .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class);
-        assertThat(log.offsets().isEmpty()).as(SECTION).isTrue();
+        assertThat(log.offsets().next()).as("records after an append that failed").isZero();
     }
 
     @Test
@@ -35,15 +35,23 @@ final class DeadlinesTest {
                 })) {
             assertThat(writer.failure()).as(SECTION).isInstanceOf(LogUnavailableException.class);
         }
-        assertThat(log.offsets().isEmpty()).as(SECTION).isTrue();
+        assertThat(log.offsets().next()).as("records after an append that failed").isZero();
     }
 
     @Test
-    void failsAtTheDeadline() {
-        assertThatThrownBy(() -> mark.awaitReadable(3, Deadline.after(Duration.ofMillis(10))))
-                .as(SECTION)
-                .isInstanceOf(LogUnavailableException.class)
-                .hasMessage("offset 3 was not appended before the deadline; the next is 3");
+    void failsAtTheDeadline() throws InterruptedException {
+        try (var reader =
+                Background.start(() -> {
+                    mark.awaitReadable(3, Deadline.after(Duration.ofMillis(10)));
+                    return mark.next();
+                })) {
+            reader.ended("awaitReadable still waits long after its deadline");
+
+            assertThat(reader.failure())
+                    .as(SECTION)
+                    .isInstanceOf(LogUnavailableException.class)
+                    .hasMessage("offset 3 was not appended before the deadline; the next is 3");
+        }
     }
 
     @Test
@@ -69,6 +77,7 @@ final class DeadlinesTest {
 
             reader.interrupt();
 
+            reader.ended("awaitReadable still waits although its thread was interrupted");
             assertThat(reader.failure()).as(SECTION).isInstanceOf(InterruptedException.class);
         }
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.2")
 final class FollowTest {
 
-    private static final String SECTION = "see README.md, Task 1.2";
+    private static final String SECTION = "see TASKS.md, Task 1.2";
 
     private final InMemoryLog log = new InMemoryLog();
 
@@ -34,6 +34,8 @@ final class FollowTest {
 
             log.append(Bytes.utf8("a"));
 
+            reader.ended(
+                    "a cursor still waits for a record that is there: does store move the mark?");
             assertThat(reader.result().value()).as(SECTION).isEqualTo(Bytes.utf8("a"));
         }
     }

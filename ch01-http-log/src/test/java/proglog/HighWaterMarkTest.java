@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.3")
 final class HighWaterMarkTest {
 
-    private static final String SECTION = "see README.md, Task 1.3";
+    private static final String SECTION = "see TASKS.md, Task 1.3";
+    private static final String NOT_WOKEN =
+            "a reader still waits although the mark has moved past its offset: wake all readers";
 
     private final HighWaterMark mark = new HighWaterMark(3);
 
@@ -29,13 +31,13 @@ final class HighWaterMarkTest {
             try (var behind = waitFor(3)) { // woken by the same move
                 behind.awaitBlocked();
                 mark.moveTo(4);
-                behind.result();
+                behind.ended(NOT_WOKEN).result();
             }
             reader.awaitBlocked(); // 4 is the next offset, so there is no record yet
 
             mark.moveTo(5);
 
-            assertThat(reader.result()).as(SECTION).isEqualTo(5);
+            assertThat(reader.ended(NOT_WOKEN).result()).as(SECTION).isEqualTo(5);
         }
     }
 
@@ -48,8 +50,8 @@ final class HighWaterMarkTest {
 
             mark.moveTo(4);
 
-            assertThat(one.result()).as(SECTION).isEqualTo(4);
-            assertThat(other.result()).as(SECTION).isEqualTo(4);
+            assertThat(one.ended(NOT_WOKEN).result()).as(SECTION).isEqualTo(4);
+            assertThat(other.ended(NOT_WOKEN).result()).as(SECTION).isEqualTo(4);
         }
     }
 
@@ -60,6 +62,7 @@ final class HighWaterMarkTest {
 
             mark.close();
 
+            reader.ended("a reader still waits after close: wake it, and let it look at closed");
             assertThat(reader.failure()).as(SECTION).isInstanceOf(LogUnavailableException.class);
         }
     }

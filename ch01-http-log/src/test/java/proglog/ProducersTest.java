@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.5")
 final class ProducersTest {
 
-    private static final String SECTION = "see README.md, Task 1.5";
+    private static final String SECTION = "see TASKS.md, Task 1.5";
 
     private final Producers producers = new Producers();
 

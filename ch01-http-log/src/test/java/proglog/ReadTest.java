@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.2")
 final class ReadTest {
 
-    private static final String SECTION = "see README.md, Task 1.2";
+    private static final String SECTION = "see TASKS.md, Task 1.2";
 
     private final HoldingClock clock = new HoldingClock();
     private final InMemoryLog log = new InMemoryLog(clock);

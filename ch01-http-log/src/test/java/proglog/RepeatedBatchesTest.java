@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("task-1.5")
 final class RepeatedBatchesTest {
 
-    private static final String SECTION = "see README.md, Task 1.5";
+    private static final String SECTION = "see TASKS.md, Task 1.5";
 
     private final HoldingClock clock = new HoldingClock();
     private final InMemoryLog log = new InMemoryLog(clock);

@@ -18,7 +18,7 @@ import proglog.OffsetRange;
 @Tag("task-1.6")
 final class HandlersTest {
 
-    private static final String SECTION = "see README.md, Task 1.6";
+    private static final String SECTION = "see TASKS.md, Task 1.6";
 
     private final InMemoryLog log = new InMemoryLog();
     private final Handler append = new AppendHandler(log);

@@ -14,7 +14,7 @@ import proglog.OutcomeUnknownException;
 @Tag("task-1.6")
 final class StatusCodesTest {
 
-    private static final String SECTION = "see README.md, Task 1.6";
+    private static final String SECTION = "see TASKS.md, Task 1.6";
 
     @Test
     void tellTheClientWhatToDo() {

@@ -27,6 +27,10 @@ import proglog.v1.RecordBatch;
 @Tag("task-4.2")
 final class ConsumeStreamTest {
 
+    private static final String EACH_RECORD =
+            "the client did not get each record once: send a held record first in the next"
+                    + " response, and do not wait for a batch to fill";
+
     private final Loopback loopback = new Loopback();
     private final StagedLog log = new StagedLog(new InMemoryLog());
     private final LogServer server = loopback.serve(log);
@@ -82,7 +86,7 @@ final class ConsumeStreamTest {
 
         var stream = follow(Requests.from(0, 1000));
 
-        Background.until(() -> records(stream.answers()) == lengths.size());
+        Background.until(() -> records(stream.answers()) == lengths.size(), EACH_RECORD);
         assertThat(stream.answers())
                 .as("a record over the limit is sent alone")
                 .extracting(ConsumeStreamTest::bytes)
@@ -98,7 +102,7 @@ final class ConsumeStreamTest {
         for (int batchBytes : new int[] {1, 100, 10_000, 512 * 1024, -1}) {
             var stream = follow(Requests.from(17, batchBytes));
 
-            Background.until(() -> records(stream.answers()) == 5000 - 17);
+            Background.until(() -> records(stream.answers()) == 5000 - 17, EACH_RECORD);
             assertThat(stream.answers().stream().flatMap(ConsumeStreamTest::offsets))
                     .isEqualTo(LongStream.range(17, 5000).boxed().toList());
             stream.cancel();
@@ -204,7 +208,10 @@ final class ConsumeStreamTest {
     }
 
     private void awaitNothingLeft() {
-        Background.until(() -> log.cursors() == 0 && VirtualThreads.named("follow") == 0);
+        Background.until(
+                () -> log.cursors() == 0 && VirtualThreads.named("follow") == 0,
+                "the stream has ended, but its thread has not: let interrupts and exceptions leave"
+                        + " pump");
     }
 
     private static List<String> values(List<ConsumeResponse> answers) {

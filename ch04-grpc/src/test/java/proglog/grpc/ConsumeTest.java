@@ -22,7 +22,7 @@ import proglog.v1.Record;
 @Tag("task-4.2")
 final class ConsumeTest {
 
-    private static final String SECTION = "see README.md, Task 4.2";
+    private static final String SECTION = "see TASKS.md, Task 4.2";
 
     private final Loopback loopback = new Loopback();
     private final SettableClock clock = new SettableClock();

@@ -88,6 +88,7 @@ final class FailuresTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("task-4.1")
     void endAStreamWithTheirStatus(Case expected) {
         log.fail(batch ->
                 batch.values().getFirst().equals(Bytes.utf8("b"))

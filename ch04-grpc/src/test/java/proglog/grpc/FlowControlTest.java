@@ -41,7 +41,9 @@ final class FlowControlTest {
 
         awaitStandstill();
 
-        assertThat(log.bytes()).isLessThan(MOST_BYTES);
+        assertThat(log.bytes())
+                .as("bytes read for a client that has stopped: wait for the client first")
+                .isLessThan(MOST_BYTES);
 
         stream.take(Integer.MAX_VALUE);
         Background.until(() -> log.bytes() == (long) RECORDS * VALUE_BYTES);

@@ -121,6 +121,7 @@ final class ProduceStreamEndTest {
 
     @Test
     @Tag("seconds")
+    @Tag("task-4.3")
     void stopsAppendingWhenTheClientReadsNoAnswers() {
         ClientStream<ProduceRequest, ProduceResponse> stream =
                 ClientStream.open(channel, LogGrpc.getProduceStreamMethod(), CallOptions.DEFAULT);
@@ -129,7 +130,9 @@ final class ProduceStreamEndTest {
         try (var sender = Background.start(() -> sendAll(stream, requests))) {
             awaitStandstill();
 
-            assertThat(log.offsets().next()).isLessThan(requests);
+            assertThat(log.offsets().next())
+                    .as("appends for a client that reads no answers: wait for it before you answer")
+                    .isLessThan(requests);
 
             stream.take(Integer.MAX_VALUE);
             Background.until(() -> log.offsets().next() == requests);

@@ -18,7 +18,7 @@ import proglog.InMemoryLog;
 @Tag("task-4.4")
 final class RefusedAppendTest {
 
-    private static final String SECTION = "see README.md, Task 4.4";
+    private static final String SECTION = "see TASKS.md, Task 4.4";
 
     private final Loopback loopback = new Loopback();
 

@@ -23,7 +23,7 @@ import proglog.ProducerForgottenException;
 @Tag("task-4.1")
 final class StatusesTest {
 
-    private static final String SECTION = "see README.md, Task 4.1";
+    private static final String SECTION = "see TASKS.md, Task 4.1";
 
     record Case(CommitLogException failure, Status.Code code) {}
 

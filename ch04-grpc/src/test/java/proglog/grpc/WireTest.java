@@ -17,7 +17,7 @@ import proglog.v1.Record;
 @Tag("task-4.1")
 final class WireTest {
 
-    private static final String SECTION = "see README.md, Task 4.1";
+    private static final String SECTION = "see TASKS.md, Task 4.1";
 
     @Test
     void readsARecordAsABatchOfOne() {
@@ -26,7 +26,9 @@ final class WireTest {
         Batch batch = Wire.batch(ProduceRequest.newBuilder().setRecord(record).build());
 
         assertThat(batch.values()).as(SECTION).containsExactly(Bytes.utf8("a"));
-        assertThat(batch.sequence().isNone()).as(SECTION).isTrue();
+        assertThat(batch.sequence().isNone())
+                .as("a request without a producer id has no sequence")
+                .isTrue();
     }
 
     @Test

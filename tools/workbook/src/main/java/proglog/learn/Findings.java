@@ -138,7 +138,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
         }
         failure.message()
                 .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("[see README"))
+                .filter(line -> !line.isBlank() && !line.startsWith("[see "))
                 .limit(MOST_LINES)
                 .forEach(line -> lines.add("        " + line));
         String verb = failure.isTimeout() ? "it was in" : "thrown from";

@@ -61,7 +61,8 @@ public abstract class WaitChecks {
             expect(
                     false,
                     await(log, 0, timeout),
-                    "Return false when no time is left. Note that wait(0) means to wait for ever.");
+                    "Wait in a loop, and return false when no time is left. Note that wait(0) means"
+                            + " to wait for ever.");
         }
     }
 
