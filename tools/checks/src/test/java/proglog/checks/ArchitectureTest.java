@@ -3,16 +3,20 @@ package proglog.checks;
 import static com.tngtech.archunit.core.importer.ImportOption.Predefined.DO_NOT_INCLUDE_TESTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The layers hold, and each rule about them has been seen to bite: on the packages in `broken`.
 final class ArchitectureTest {
@@ -27,6 +31,8 @@ final class ArchitectureTest {
     private static final JavaClasses BREAKERS =
             new ClassFileImporter().importPackages(BROKEN.root());
 
+    private static final String REMOVE_ONE =
+            "these dependencies lie on a cycle of packages: remove one";
     private static final String BUILT_OF =
             "ReplicatedLog is built of this package's released classes";
 
@@ -70,10 +76,22 @@ final class ArchitectureTest {
         Map<String, String> added = new TreeMap<>(edges);
         added.keySet().removeAll(RELEASED_CYCLES.keySet());
 
-        assertThat(added).as("these dependencies lie on a cycle of packages: remove one").isEmpty();
+        assertThat(added).as(REMOVE_ONE).isEmpty();
         assertThat(edges.keySet())
                 .as("a cycle is gone: delete its lines from RELEASED_CYCLES")
                 .containsAll(RELEASED_CYCLES.keySet());
+    }
+
+    // No module uses them, so they are not on the class path. A whole build makes them first.
+    @ParameterizedTest
+    @ValueSource(strings = {"tools/course", "tools/torture"})
+    void theOtherToolsHaveNoCycles(String module) {
+        Path classes = Repository.enclosing().root().resolve(module, "target/classes");
+        assumeTrue(Files.isDirectory(classes), module + " is not built");
+
+        assertThat(new PackageCycles(new ClassFileImporter().importPath(classes)).edges())
+                .as(REMOVE_ONE)
+                .isEmpty();
     }
 
     @Test
