@@ -92,7 +92,7 @@ final class WorkerProcessTest {
                         Duration.ofMillis(700));
 
         assertThat(new Times(List.of(result)).tables().lines().map(String::strip))
-                .anyMatch(line -> line.matches("workbook +7 +1\\.5 +0\\.7"))
+                .anyMatch(line -> line.matches("tools/workbook +7 +1\\.5 +0\\.7"))
                 .anyMatch(line -> line.matches("workbook Sample +7 +1\\.5 +0\\.7"));
     }
 }
