@@ -237,6 +237,12 @@ final class ProbeServer implements AutoCloseable {
         }
 
         synchronized Outcome outcome(String method, Status status) {
+            if (thrown instanceof StatusRuntimeException) {
+                throw new Story(
+                        "A refusal was thrown, so its client would see only UNKNOWN.",
+                        List.of("A client calls " + method + ".", "Your code throws " + thrown),
+                        "An interceptor refuses a call with call.close, not with an exception.");
+            }
             if (thrown != null) {
                 throw thrown;
             }
