@@ -27,6 +27,9 @@ final class BatchCommandTest {
             Batch batch = batch(random);
             long time = random.nextLong();
             byte[] command = BatchCommand.encode(batch);
+            assertThat(BatchCommand.decode(Bytes.wrap(command.clone())).timeNanos())
+                    .as("the time before the leader sets it")
+                    .isZero();
             BatchCommand.stamp(command, time);
 
             BatchCommand read = BatchCommand.decode(Bytes.wrap(command));
@@ -85,6 +88,24 @@ final class BatchCommandTest {
 
             assertThatThrownBy(() -> BatchCommand.decode(cut))
                     .as("cut after %s bytes", length)
+                    .isInstanceOf(CorruptLogException.class);
+        }
+    }
+
+    @Test
+    void refusesLengthsThatOnlySeemToAddUp() {
+        int most = Integer.MAX_VALUE;
+        for (List<Integer> lengths : List.of(List.of(-1, 2, 2), List.of(most, most, 5))) {
+            byte[] command =
+                    BatchCommand.encode(
+                            Batch.of(List.of(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"))));
+            lengths.forEach(ByteBuffer.wrap(command).position(29)::putInt);
+
+            assertThatThrownBy(
+                            () -> BatchCommand.decode(Bytes.wrap(command)),
+                            "3 bytes with the lengths %s; is one negative, or does an int"
+                                    + " overflow?",
+                            lengths)
                     .isInstanceOf(CorruptLogException.class);
         }
     }

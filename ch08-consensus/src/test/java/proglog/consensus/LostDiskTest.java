@@ -18,6 +18,7 @@ import proglog.Background;
 @ParameterizedClass
 @EnumSource
 @Tag("cluster")
+@Tag("contract")
 final class LostDiskTest {
 
     private final EngineKind engine;

@@ -2,8 +2,11 @@ package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +44,56 @@ final class ReadableOffsetsTest {
         assertThat(readable.mark().next()).isEqualTo(3);
         store(6);
         assertThat(readable.mark().next()).isEqualTo(6);
+    }
+
+    @Test
+    void ignoresEntriesThatAreReplacedWhileItLooksAtTheDisk() {
+        Queue<Runnable> meanwhile = new ArrayDeque<>();
+        ReadableOffsets racing =
+                new ReadableOffsets(() -> {
+                    long seen = stored.get();
+                    Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
+                    return seen;
+                });
+        stored.set(10);
+        meanwhile.add(() -> {
+            stored.set(3);
+            racing.applied(6);
+        });
+
+        racing.move();
+
+        assertThat(racing.mark().next())
+                .as(
+                        "the disk had 10 records. Just after move had asked it, it was cut to 3,"
+                            + " and 6 other records were applied; the mark, if move reads applied"
+                            + " first")
+                .isEqualTo(3);
+    }
+
+    @Test
+    void runsActionsOutsideItsLock() {
+        List<Boolean> hasEnded = new ArrayList<>();
+        Runnable callBack =
+                () -> {
+                    Thread other =
+                            Thread.ofPlatform().daemon().start(() -> whenReadable("later", 9));
+                    while (other.isAlive() && other.getState() != Thread.State.WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    hasEnded.add(!other.isAlive());
+                };
+        store(1);
+
+        readable.whenReadable(1, callBack);
+        readable.applied(1);
+        readable.whenReadable(1, callBack);
+
+        assertThat(hasEnded)
+                .as(
+                        "could another thread call whenReadable while an action ran, in move and in"
+                                + " whenReadable?")
+                .containsExactly(true, true);
     }
 
     @Test

@@ -33,6 +33,7 @@ import proglog.OffsetRange;
 @Tag("cluster")
 @ParameterizedClass
 @EnumSource
+@Tag("contract")
 final class ReplicatedLogClusterTest {
 
     private static TestCertificates certificates;

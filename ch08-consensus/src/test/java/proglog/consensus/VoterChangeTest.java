@@ -59,6 +59,13 @@ final class VoterChangeTest {
                         Set.of("b"),
                         none(),
                         list()),
+                new Case(
+                        "one has left, and is still listed as present",
+                        all("ab"),
+                        all("bc"),
+                        Set.of("c"),
+                        none(),
+                        list()),
                 new Case("one of three fails", all("abc"), all("b"), none(), Set.of("c"), list()),
                 new Case(
                         "one of four fails",
@@ -105,6 +112,7 @@ final class VoterChangeTest {
         for (Optional<VoterChange> next = next(given, voters, Set.of());
                 next.isPresent();
                 next = next(given, voters, Set.of())) {
+            assertThat(made).as("the changes that were made already").doesNotContain(next.get());
             made.add(next.get());
             make(next.get(), voters);
         }
