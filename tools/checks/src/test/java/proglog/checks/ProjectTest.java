@@ -1,0 +1,200 @@
+package proglog.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.jdi.StackFrame;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A reader's own project, with `./learn`, Maven and a debugger.
+@Tag("minutes")
+@Timeout(300)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launchers are called as shell scripts")
+final class ProjectTest {
+
+    private static final Path ROOT = Repository.enclosing().root();
+    private static final String LOG = "my-proglog/src/main/java/mylog/http/MemoryLog.java";
+
+    @TempDir private static Path fresh;
+    @TempDir private Path parent;
+    private Path home;
+
+    // Made and compiled once; each test gets a copy.
+    @BeforeAll
+    static void makeAProject() throws IOException, InterruptedException {
+        assertThat(learnIn(fresh)).startsWith("0\nnext: ./learn new");
+        assertThat(learnIn(fresh, "check")).startsWith("2\n").contains("./learn new makes it");
+        assertThat(learnIn(fresh, "new"))
+                .startsWith("0\n")
+                .contains("next: stage 1a", "ch01-http-log/README.md");
+        assertThat(learnIn(fresh, "check"))
+                .startsWith("1\nstage 1a")
+                .contains("not written yet: MemoryLog.java:", "./learn hint 1a");
+    }
+
+    @BeforeEach
+    void copyIt() throws IOException {
+        home = parent.resolve("a reader's folder");
+        PageFolder.copy(fresh, home);
+    }
+
+    @Test
+    void anAnswerThatIsTakenIsGreenAndWhatItReplacedIsKept()
+            throws IOException, InterruptedException {
+        append(LOG, "// my first try\n");
+
+        assertThat(learn("solution", "1a", "--take")).startsWith("0\nwhat you had is kept in");
+
+        assertThat(learn("check", "1A"))
+                .startsWith("0\ngreen: stage 1a")
+                .contains("next: stage 1b");
+        try (Stream<Path> kept = Files.walk(home.resolve(".learn/backups"))) {
+            assertThat(kept.filter(file -> file.endsWith("MemoryLog.java")))
+                    .singleElement()
+                    .satisfies(file -> assertThat(file).content().endsWith("// my first try\n"));
+        }
+        assertThat(learn("status")).containsPattern("ch01-http-log +\\[#\\.");
+        append(LOG, "// a later thought\n");
+        assertThat(learn("status")).containsPattern("ch01-http-log +\\[\\?\\.");
+    }
+
+    @Test
+    void takingAStageOfRaftLeavesTheOthersBlank() throws IOException, InterruptedException {
+        assertThat(learn("solution", "8a", "--take")).startsWith("0\n");
+
+        assertThat(learn("check", "8"))
+                .startsWith("1\ngreen: stage 8a")
+                .contains("stage 8b", "not written yet");
+        assertThat(learn("cluster")).startsWith("2\n").contains("needs your Raft");
+    }
+
+    @Test
+    void aSecondNewAddsWhatIsMissingAndChangesNothing() throws IOException, InterruptedException {
+        append(LOG, "// mine\n");
+        Path test = home.resolve("my-proglog/src/test/java/mylog/http/Stage1aTest.java");
+        Files.delete(test);
+
+        assertThat(learn("check", "1a")).startsWith("2\n").contains("./learn new adds");
+        assertThat(learn("new")).contains("files that were missing: 1\n");
+
+        assertThat(test).exists();
+        assertThat(home.resolve(LOG)).content().endsWith("// mine\n");
+    }
+
+    @Test
+    void aFolderWithOtherFilesIsLeftAlone() throws IOException, InterruptedException {
+        Path other = Files.createDirectory(home.resolve("thesis"));
+        Files.writeString(other.resolve("pom.xml"), "<project/>");
+
+        assertThat(learn("new", other.toString())).startsWith("2\n").contains("has other files");
+
+        assertThat(other.toFile().list()).containsExactly("pom.xml");
+    }
+
+    @Test
+    void anErrorOfTheCompilerNamesItsFileAndLine() throws IOException, InterruptedException {
+        int line = Files.readAllLines(home.resolve(LOG)).size() + 1;
+        append(LOG, "class Mine { int one = \"1\"; }\n");
+
+        assertThat(learn("check")).startsWith("2\n").contains("MemoryLog.java:" + line);
+    }
+
+    @Test
+    void mavenRunsTheSameTests() throws IOException, InterruptedException {
+        learn("solution", "1a", "--take");
+        List<String> command =
+                List.of("sh", "mvnw", "-B", "test", "-Dtest=Stage1aTest,Stage4aTest");
+        Map<String, String> environment =
+                Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "MAVEN_OPTS",
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+
+        Outcome outcome = Outcome.of(home.resolve("my-proglog"), environment, command);
+
+        assertThat(outcome.printed())
+                .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0.* in .*Stage1aTest")
+                .containsPattern("FAILURE! -- in .*Stage4aTest");
+        assertThat(outcome.exitCode()).isEqualTo(1);
+    }
+
+    // Or Maven would make other Java from the proto file than `./learn` does.
+    @Test
+    void theProjectHasTheVersionsOfOurBuild() throws IOException {
+        String ours = Files.readString(ROOT.resolve("pom.xml"));
+
+        assertThat(
+                        Pattern.compile("(?i)version(>\\d+\\.\\d+\\.\\d+<)")
+                                .matcher(Files.readString(home.resolve("my-proglog/pom.xml")))
+                                .results()
+                                .map(found -> found.group(1)))
+                .hasSizeGreaterThan(5)
+                .allSatisfy(version -> assertThat(ours).contains(version));
+    }
+
+    @Test
+    void aBreakpointInTheReadersCodeIsHit() throws Exception {
+        learn("solution", "1a", "--take");
+        int port = FreePorts.firstOfARow();
+        ProcessBuilder builder =
+                new ProcessBuilder(ROOT.resolve("learn").toString(), "check", "1a", "--debug")
+                        .redirectErrorStream(true)
+                        .redirectOutput(parent.resolve("printed").toFile());
+        builder.environment().putAll(environment(home));
+        builder.environment().put("PROGLOG_DEBUG_PORT", String.valueOf(port));
+        Process check = builder.start();
+        try {
+            try (Debugger debugger = Debugger.attach(port, check)) {
+                StackFrame frame = debugger.runTo("mylog.http.MemoryLog", "append");
+
+                assertThat(frame.location().sourceName()).isEqualTo("MemoryLog.java");
+                assertThat(frame.visibleVariableByName("values")).isNotNull();
+            }
+            assertThat(check.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(parent.resolve("printed"))
+                    .content()
+                    .contains("127.0.0.1:" + port, "green: stage 1a");
+        } finally {
+            check.descendants().forEach(ProcessHandle::destroyForcibly);
+            check.destroyForcibly();
+        }
+    }
+
+    private void append(String file, String text) throws IOException {
+        Files.writeString(home.resolve(file), Files.readString(home.resolve(file)) + text);
+    }
+
+    private String learn(String... words) throws IOException, InterruptedException {
+        return learnIn(home, words);
+    }
+
+    // The exit code, and all that was printed.
+    private static String learnIn(Path home, String... words)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(ROOT.resolve("learn").toString()));
+        command.addAll(List.of(words));
+        Outcome outcome = Outcome.of(home, environment(home), command);
+        return outcome.exitCode() + "\n" + outcome.printed();
+    }
+
+    private static Map<String, String> environment(Path home) {
+        return Map.of(
+                "JAVA_HOME", System.getProperty("java.home"), "PROGLOG_LEARN", home.toString());
+    }
+}
