@@ -52,9 +52,11 @@ record NetworkedConsensus<R>(Consensus<R> engine, PeerNetwork network) implement
         return engine.awaitLeader(timeout);
     }
 
+    // After a restart an engine knows its voters before it has read their addresses for clients.
+    // A reader's server would hand out the empty address, so such a voter is left out until then.
     @Override
     public List<ClusterNode> nodes() {
-        return engine.nodes();
+        return engine.nodes().stream().filter(node -> !node.rpcAddress().isEmpty()).toList();
     }
 
     @Override
