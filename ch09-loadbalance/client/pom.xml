@@ -183,15 +183,19 @@
                 <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/support</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/support</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/support</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/support</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/hardening</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.build.directory}/generated-sources/protobuf</compileSourceRoot>
               </compileSourceRoots>
               <includes>
