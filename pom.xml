@@ -57,6 +57,7 @@
     <module>tools/course</module>
     <module>tools/course/answers</module>
     <module>tools/workbook</module>
+    <module>tools/suite</module>
     <module>tools/checks</module>
   </modules>
 
@@ -1151,6 +1152,7 @@
                 <excludeArtifact>course</excludeArtifact>
                 <excludeArtifact>course-answers</excludeArtifact>
                 <excludeArtifact>workbook</excludeArtifact>
+                <excludeArtifact>suite</excludeArtifact>
                 <excludeArtifact>fuzz</excludeArtifact>
                 <excludeArtifact>torture</excludeArtifact>
                 <excludeArtifact>deploy-tests</excludeArtifact>

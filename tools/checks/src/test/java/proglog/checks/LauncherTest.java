@@ -128,7 +128,9 @@ final class LauncherTest {
         assertThat(mavenCalls())
                 .singleElement()
                 .asString()
-                .contains("-pl tools/workbook,tools/course/answers,ch03-storage -am package");
+                .contains(
+                        "-pl tools/workbook,tools/suite,tools/course/answers,ch03-storage -am"
+                                + " package");
         assertThat(outcome.printed()).endsWith("<proglog.suite.Main>\n<--times>\n<ch03>\n");
     }
 

@@ -49,7 +49,7 @@ final class WorkerProcess implements AutoCloseable {
                                 + module.settings().timeout(),
                         "-cp",
                         ClassPath.built(module.folder())
-                                .and(ClassPath.built(root.resolve("tools/workbook")))
+                                .and(ClassPath.built(root.resolve("tools/suite")))
                                 .toString(),
                         TestWorker.class.getName(),
                         selection.name(),

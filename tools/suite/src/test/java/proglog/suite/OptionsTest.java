@@ -24,7 +24,7 @@ final class OptionsTest {
     void aClassIsFoundByItsName() {
         assertThat(chosen("OptionsTest")).containsExactly("OptionsTest");
         assertThat(chosen("proglog.suite.OptionsTest")).containsExactly("OptionsTest");
-        assertThat(chosen("workbook")).contains("OptionsTest", "WorkerProcessTest");
+        assertThat(chosen("suite")).contains("OptionsTest", "WorkerProcessTest");
     }
 
     @Test

@@ -17,7 +17,7 @@ import proglog.suite.samples.Sample;
 final class WorkerProcessTest {
 
     private static final Module HERE =
-            new Module(Path.of("../..").toAbsolutePath().normalize(), "tools/workbook");
+            new Module(Path.of("../..").toAbsolutePath().normalize(), "tools/suite");
 
     private static TestClass test(Class<?> type) {
         return new TestClass(HERE, type.getName(), Set.of(), false);
@@ -92,7 +92,7 @@ final class WorkerProcessTest {
                         Duration.ofMillis(700));
 
         assertThat(new Times(List.of(result)).tables().lines().map(String::strip))
-                .anyMatch(line -> line.matches("tools/workbook +7 +1\\.5 +0\\.7"))
-                .anyMatch(line -> line.matches("workbook Sample +7 +1\\.5 +0\\.7"));
+                .anyMatch(line -> line.matches("tools/suite +7 +1\\.5 +0\\.7"))
+                .anyMatch(line -> line.matches("suite Sample +7 +1\\.5 +0\\.7"));
     }
 }
