@@ -47,6 +47,7 @@
     <module>ch09-loadbalance</module>
     <module>ch10-deploy</module>
     <module>ch09-loadbalance/client</module>
+    <module>tools</module>
     <module>tools/bom</module>
     <module>examples/one-value</module>
     <module>examples/graft</module>
@@ -93,25 +94,18 @@
     <pit.score>0</pit.score>
     <argLine/>
 
-    <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <atomix.version>3.1.12</atomix.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
-    <docker-java.version>3.7.1</docker-java.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
     <grpc.protoc-gen.version>1.83.1</grpc.protoc-gen.version>
-    <helm-java.version>0.0.21</helm-java.version>
     <jackson.version>3.2.4</jackson.version>
     <jcasbin.version>1.99.0</jcasbin.version>
-    <jazzer.version>0.30.0</jazzer.version>
-    <jmh.version>1.37</jmh.version>
     <jraft.version>1.4.1</jraft.version>
-    <jnats.version>2.26.2</jnats.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>4.3.1</kafka.version>
     <lincheck.version>3.7</lincheck.version>
     <logback.version>1.6.6</logback.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -126,7 +120,6 @@
     <snakeyaml.version>3.0.1</snakeyaml.version>
     <selenium.version>4.52.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
   <dependencyManagement>
@@ -519,31 +512,6 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>com.github.docker-java</groupId>
-        <artifactId>docker-java-api</artifactId>
-        <version>${docker-java.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.marcnuri.helm-java</groupId>
-        <artifactId>helm-java</artifactId>
-        <version>${helm-java.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.marcnuri.helm-java</groupId>
-        <artifactId>linux-amd64</artifactId>
-        <version>${helm-java.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.testcontainers</groupId>
-        <artifactId>testcontainers</artifactId>
-        <version>${testcontainers.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit</artifactId>
-        <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
@@ -557,43 +525,6 @@
         <groupId>org.jetbrains.lincheck</groupId>
         <artifactId>lincheck</artifactId>
         <version>${lincheck.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-
-      <!-- Other systems' clients, for a benchmark: nothing is compressed, no client signs in. -->
-      <dependency>
-        <groupId>io.nats</groupId>
-        <artifactId>jnats</artifactId>
-        <version>${jnats.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.bouncycastle</groupId>
-            <artifactId>bcprov-lts8on</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.kafka</groupId>
-        <artifactId>kafka-clients</artifactId>
-        <version>${kafka.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>com.github.luben</groupId>
-            <artifactId>zstd-jni</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>at.yawk.lz4</groupId>
-            <artifactId>lz4-java</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.xerial.snappy</groupId>
-            <artifactId>snappy-java</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -1154,6 +1085,7 @@
                 <excludeArtifact>workbook</excludeArtifact>
                 <excludeArtifact>suite</excludeArtifact>
                 <excludeArtifact>fuzz</excludeArtifact>
+                <excludeArtifact>tools</excludeArtifact>
                 <excludeArtifact>torture</excludeArtifact>
                 <excludeArtifact>deploy-tests</excludeArtifact>
                 <excludeArtifact>example-graft</excludeArtifact>

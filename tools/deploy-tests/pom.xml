@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>dev.proglog</groupId>
-    <artifactId>proglog-parent</artifactId>
+    <artifactId>tools</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
 
   <artifactId>deploy-tests</artifactId>
