@@ -99,6 +99,20 @@
       <artifactId>workbook</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- only so that it is built first: readers' projects stand on it -->
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>course</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- what the packages in `broken` use where they may not -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -204,6 +218,7 @@
                 <dependency>dev.proglog:example-graft</dependency>
                 <dependency>dev.proglog:example-kv</dependency>
                 <dependency>dev.proglog:benchmarks</dependency>
+                <dependency>dev.proglog:course</dependency>
               </usedDependencies>
             </configuration>
           </execution>
