@@ -1,4 +1,4 @@
-// caught by: FrameEncoderTest.letsSmallBatchesShareAFrame
+// caught by: FrameEncoderTest.spreadsALargeBatchOverFrames
 // symptom: the records are in the file, and no read finds them
 // in: FrameEncoder
 private void closeFrame(int more) throws IOException {

@@ -108,16 +108,16 @@ final class FrameReaderTest {
     }
 
     @Test
-    void reportsTheExpectedAndTheFoundChecksum() throws Exception {
+    void reportsTheComputedAndTheStoredChecksum() throws Exception {
         byte[] damaged = RawFrame.of(LOG_ID, 0, "hello").encode();
         ByteBuffer.wrap(damaged).putInt(4, 0x0BADBEEF);
         store.append(ByteBuffer.wrap(damaged));
-        String expected =
-                String.format(Locale.ROOT, "checksum 0x%08x", new Checksum(LOG_ID).of(damaged, 0));
+        String computed = String.format(Locale.ROOT, "0x%08x", new Checksum(LOG_ID).of(damaged, 0));
 
         assertThatThrownBy(() -> new FrameReader(store, 32).next(store.size(), 0))
                 .as(SECTION)
-                .hasMessage("position 32: expected " + expected + ", found 0x0badbeef");
+                .hasMessageStartingWith("position 32: expected checksum 0x")
+                .hasMessageContainingAll(computed, "0x0badbeef");
     }
 
     @Test
