@@ -148,8 +148,7 @@ record CheckCommand(Workbook workbook, boolean isDebugged, PrintStream out) {
         if (contracts.tests().isEmpty()) {
             return true;
         }
-        out.println(
-                "the chapter's contract, on real nodes with your code; this takes a minute or two");
+        out.println("the chapter's tests of faults, on all your code; this can take some minutes");
         Findings findings = new Findings(last, tests.run(List.of(contracts)));
         if (findings.isGreen()) {
             out.println("green: " + findings.count());
