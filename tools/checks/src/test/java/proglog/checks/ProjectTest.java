@@ -74,6 +74,18 @@ final class ProjectTest {
     }
 
     @Test
+    void theLastStageOfAChapterChecksTheEarlierOnesAgain()
+            throws IOException, InterruptedException {
+        learn("solution", "1", "--take");
+        append(LOG, "// a later thought\n");
+
+        assertThat(learn("check", "1d"))
+                .startsWith("0\ngreen: stage 1d")
+                .contains(
+                        "green: stage 1a", "see it run: ./learn run 1 follow\n", "next: stage 3a");
+    }
+
+    @Test
     void takingAStageOfRaftLeavesTheOthersBlank() throws IOException, InterruptedException {
         assertThat(learn("solution", "8a", "--take")).startsWith("0\n");
 

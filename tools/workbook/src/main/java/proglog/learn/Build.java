@@ -60,7 +60,7 @@ record Build(Path root, PrintStream out) {
                         "-DskipTests",
                         "-Derrorprone.skip",
                         "-pl",
-                        target + "," + OURS,
+                        String.join(",", withClient(target), OURS),
                         "-am",
                         "package");
         try {
@@ -88,6 +88,11 @@ record Build(Path root, PrintStream out) {
             Thread.currentThread().interrupt();
             throw new StuckException("interrupted while building", e);
         }
+    }
+
+    // The last lessons use Proglog's commands, which would otherwise be built in the middle of one.
+    private static String withClient(String module) {
+        return module.equals(CourseLibrary.MODULE) ? module + ",ch10-deploy" : module;
     }
 
     private static String why(Path log) {

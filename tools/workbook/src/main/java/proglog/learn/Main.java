@@ -178,7 +178,7 @@ public final class Main {
             return stages(isDebugged).open();
         }
         if (isStage(rest)) {
-            return stages(isDebugged).run(List.of(stage(rest)));
+            return stages(isDebugged).run(stage(rest));
         }
         if (first(rest).contains(".")) {
             return tasks.task(exercise(rest));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A step of the reader's own project: a heading in a chapter's README, and a test class of the
@@ -21,6 +22,8 @@ record Stage(Chapter chapter, String id, Section section, Optional<TaskId> task)
 
     private static final Pattern HEADING =
             Pattern.compile("(?m)^#+ (Stage (\\d{1,2}[a-z]): (.*?)(?: \\(task ([\\d.]+)\\))?) *$");
+
+    private static final Pattern RUN = Pattern.compile("\\./learn run \\d+[^`\\n&>|#]*");
 
     /// The stages of `chapter` in order.
     static List<Stage> of(Chapter chapter) {
@@ -68,6 +71,16 @@ record Stage(Chapter chapter, String id, Section section, Optional<TaskId> task)
     @Override
     public String name() {
         return "stage " + id;
+    }
+
+    /// The command that shows what it has gained: the first that its lesson runs after the check.
+    String demo() {
+        String page = Chapter.read(chapter.folder().resolve(Section.README));
+        String lesson = page.substring(page.indexOf("# " + section.place())).split("\n##", 2)[0];
+        Matcher run = RUN.matcher(lesson);
+        return run.find(Math.max(0, lesson.indexOf("./learn check " + id))) || run.find(0)
+                ? run.group().strip()
+                : "./learn run " + chapter.number();
     }
 
     /// The simple name of its test class.

@@ -3,6 +3,7 @@ package proglog.learn;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// `./learn check`, `check 3` and `check 3b`: the tests of stages on the reader's project, in order
 /// and up to the first failure.
@@ -22,8 +23,24 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         return run(open.stream().filter(stage -> stage.chapter().equals(chapter)).toList());
     }
 
+    /// One stage. The last of a chapter is followed by those whose code has changed since they were
+    /// green, so that the chapter is known to be whole.
+    int run(Stage stage) {
+        List<Stage> all = Stage.of(stage.chapter());
+        ProjectFiles files = project.files();
+        Stream<Stage> changed =
+                all.stream()
+                        .filter(other -> stage.equals(all.getLast()) && !other.equals(stage))
+                        .filter(other -> project.state(other, files) == Workbook.State.CHANGED);
+        return run(Stream.concat(Stream.of(stage), changed).toList(), stage);
+    }
+
     int run(List<Stage> stages) {
-        project.goTo(stages.getFirst().chapter());
+        return run(stages, stages.getLast());
+    }
+
+    private int run(List<Stage> stages, Stage last) {
+        project.goTo(last.chapter());
         ProjectFiles files = project.files();
         stages.forEach(stage -> requireItsTest(stage, files));
         TestProcess tests =
@@ -51,7 +68,7 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                     "green: %s, %s (%s)%n",
                     stage.name(), stage.section().title(), findings.count());
         }
-        out.printf("see it run: ./learn run %s%n", stages.getLast().chapter().number());
+        out.printf("see it run: %s%n", last.demo());
         return new StageProgress(project, out).next();
     }
 

@@ -22,7 +22,7 @@ record StageProgress(Project project, PrintStream out) {
             long green = bar.chars().filter(mark -> mark == '#').count();
             out.printf("  %-18s [%-9s] %s of %s%n", chapter.name(), bar, green, stages.size());
         }
-        out.println("  stages:   # green   ? changed since   . to do");
+        out.println("  stages:   # green   ? was green, and the code has changed   . to do");
         return next();
     }
 
@@ -33,6 +33,9 @@ record StageProgress(Project project, PrintStream out) {
         }
         ProjectFiles files = project.files();
         List<Stage> open = project.open();
+        if (!open.isEmpty() && !open.contains(project.stages().getLast())) {
+            out.println("your cluster is complete: ./learn run 10 starts it. For more:");
+        }
         open.stream()
                 .filter(stage -> project.state(stage, files) == Workbook.State.BLANK)
                 .findFirst()
