@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
 /// Source files of a reader's project, in memory. Immutable.
 ///
 /// @param texts by their paths in the project, such as `src/main/java/mylog/http/Main.java`
-record ProjectFiles(SortedMap<String, String> texts) {
+record ProjectFiles(NavigableMap<String, String> texts) {
 
     static final String JAVA = "src/main/java/";
     static final String TESTS = "src/test/java/";
@@ -29,7 +29,7 @@ record ProjectFiles(SortedMap<String, String> texts) {
 
     /// The Java and proto files below `folder`, with `prefix` before their names.
     static ProjectFiles read(Path folder, String prefix) {
-        SortedMap<String, String> texts = new TreeMap<>();
+        NavigableMap<String, String> texts = new TreeMap<>();
         if (!Files.isDirectory(folder)) {
             return NONE;
         }
@@ -47,7 +47,7 @@ record ProjectFiles(SortedMap<String, String> texts) {
 
     /// These files, and `others` in the place of those with the same names.
     ProjectFiles with(ProjectFiles others) {
-        SortedMap<String, String> all = new TreeMap<>(texts);
+        NavigableMap<String, String> all = new TreeMap<>(texts);
         all.putAll(others.texts);
         return new ProjectFiles(all);
     }
@@ -58,7 +58,7 @@ record ProjectFiles(SortedMap<String, String> texts) {
 
     /// The files whose names pass `test`.
     ProjectFiles named(Predicate<String> test) {
-        SortedMap<String, String> some = new TreeMap<>(texts);
+        NavigableMap<String, String> some = new TreeMap<>(texts);
         some.keySet().removeIf(test.negate());
         return new ProjectFiles(some);
     }
