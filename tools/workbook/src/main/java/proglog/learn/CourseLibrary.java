@@ -30,17 +30,6 @@ record CourseLibrary(Path root) {
     private static final String GROUP = "dev.proglog.course";
     private static final String VERSION = "1";
 
-    private static final String POM =
-            """
-            <project>
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>%s</groupId>
-              <artifactId>%s</artifactId>
-              <version>%s</version>
-              <dependencies>
-            %s  </dependencies>
-            </project>
-            """;
     private static final String DEPENDENCY =
             """
                 <dependency>
@@ -120,13 +109,28 @@ record CourseLibrary(Path root) {
         String artifact = name.replaceFirst("-\\d+\\.\\d.*", isOfTests ? "-tests" : "");
         Path folder = repository().resolve(GROUP.replace('.', '/'), artifact, VERSION);
         String base = artifact + "-" + VERSION;
-        String pom = POM.formatted(GROUP, artifact, VERSION, dependencies);
-        write(folder.resolve(base + ".pom"), pom.getBytes(StandardCharsets.UTF_8));
+        write(
+                folder.resolve(base + ".pom"),
+                pom(artifact, dependencies).getBytes(StandardCharsets.UTF_8));
         if (write(folder.resolve(base + ".jar"), Files.readAllBytes(jar))) {
             Path sources = jar.resolve("../../src", isOfTests ? "test" : "main").normalize();
             write(folder.resolve(base + "-sources.jar"), zipped(sources));
         }
         return artifact;
+    }
+
+    private static String pom(String artifact, String dependencies) {
+        return """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>%s</groupId>
+          <artifactId>%s</artifactId>
+          <version>%s</version>
+          <dependencies>
+        %s  </dependencies>
+        </project>
+        """
+                .formatted(GROUP, artifact, VERSION, dependencies);
     }
 
     // So that a debugger can step into the checks.
