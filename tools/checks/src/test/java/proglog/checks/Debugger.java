@@ -1,5 +1,7 @@
 package proglog.checks;
 
+import static java.util.Objects.requireNonNull;
+
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.IncompatibleThreadStateException;
 import com.sun.jdi.StackFrame;
@@ -32,8 +34,8 @@ record Debugger(VirtualMachine debugged) implements AutoCloseable {
                         .findFirst()
                         .orElseThrow();
         Map<String, Connector.Argument> arguments = socket.defaultArguments();
-        arguments.get("hostname").setValue("127.0.0.1");
-        arguments.get("port").setValue(String.valueOf(port));
+        requireNonNull(arguments.get("hostname")).setValue("127.0.0.1");
+        requireNonNull(arguments.get("port")).setValue(String.valueOf(port));
         long begin = System.nanoTime();
         while (true) {
             try {
