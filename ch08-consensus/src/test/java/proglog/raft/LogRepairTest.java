@@ -113,6 +113,7 @@ final class LogRepairTest {
     @Order(8)
     void sendsNothingToAFollowerThatHasEverything() {
         leader.addFollower("a");
+        answer(false, 0);
         answer(true, 5);
 
         leader.replicate();
