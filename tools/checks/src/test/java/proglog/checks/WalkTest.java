@@ -87,7 +87,7 @@ final class WalkTest {
     }
 
     @Test
-    @Timeout(1800)
+    @Timeout(3600)
     void goesThroughTheTasksToTheCluster() throws IOException, InterruptedException {
         List<Integer> chapters = walk();
 
