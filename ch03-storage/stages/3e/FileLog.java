@@ -62,7 +62,7 @@ public final class FileLog implements Log {
             }
             file.force(false);
         } catch (IOException e) {
-            // Nobody knows what is on the disk now, and a second sync would not tell.
+            // The log does not know what is on the disk now, and a second sync would not tell.
             failure = e;
             throw e;
         }

@@ -37,7 +37,7 @@ public final class FileLog implements Log {
         try {
             file.append(values);
         } catch (IOException e) {
-            // Nobody knows what is on the disk now, and a second sync would not tell.
+            // The log does not know what is on the disk now, and a second sync would not tell.
             failure = e;
             throw e;
         }

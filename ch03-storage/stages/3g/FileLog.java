@@ -68,7 +68,7 @@ public final class FileLog implements Log {
             }
             active().append(values);
         } catch (IOException e) {
-            // Nobody knows what is on the disk now, and a second sync would not tell.
+            // The log does not know what is on the disk now, and a second sync would not tell.
             failure = e;
             throw e;
         }

@@ -76,7 +76,7 @@ public final class FileLog implements Log {
         sync(folder.resolve(".."));
     }
 
-    /// Group commit: whoever gets the lock writes and syncs for all who wait.
+    /// Group commit: the thread that gets the lock writes and syncs for all waiting threads.
     @Override
     public long append(List<byte[]> values) throws IOException {
         Append mine = new Append(values);
@@ -110,7 +110,7 @@ public final class FileLog implements Log {
             }
             active().append(group.stream().flatMap(append -> append.values.stream()).toList());
         } catch (IOException | RuntimeException | Error e) {
-            // Nobody knows what is on the disk now, and a second sync would not tell.
+            // The log does not know what is on the disk now, and a second sync would not tell.
             failure = new IOException("an append failed", e);
             throw e;
         }
