@@ -87,6 +87,11 @@ public final class Background<T> implements AutoCloseable {
         return this;
     }
 
+    /// Whether `work` has ended.
+    public boolean hasEnded() {
+        return task.isDone();
+    }
+
     /// Interrupts the thread.
     public void interrupt() {
         thread.interrupt();

@@ -48,7 +48,7 @@ final class LocalClusterTest {
                     var produced =
                             Background.start(() -> cli.run(in, "produce", "--output", "ranges"))) {
                 into.write(text, 0, BYTES / 2);
-                killed = leaderWithRecords(cli);
+                killed = leaderWithRecords(cli, produced);
                 assertThat(cli.run("kill", killed.name()).exitCode()).isZero();
                 into.write(text, BYTES / 2, BYTES / 2);
                 into.close();
@@ -139,12 +139,25 @@ final class LocalClusterTest {
         assertThat(cli.run("consume", "--tail", "1").records()).isEqualTo("a\n");
     }
 
-    private static LocalNode leaderWithRecords(TestCli cli) throws IOException {
+    // A consumer waits at no cost. To poll the metrics meanwhile would keep a processor busy, which
+    // the cold nodes and the producer need for their first append.
+    private static LocalNode leaderWithRecords(TestCli cli, Background<TestCli.Result> produced)
+            throws IOException, InterruptedException {
         List<LocalNode> nodes = cli.directory().nodes();
         List<LocalNode> leaders = new ArrayList<>();
-        Background.until(() ->
-                leaders.addAll(nodes.stream().filter(LocalClusterTest::leadsWithRecords).toList()));
-        return leaders.getFirst();
+        try (var first = Background.start(() -> cli.run("consume", "--follow", "--count", "1"))) {
+            assertThat(first.result().exitCode()).as(first.result().printed()).isZero();
+            Background.until(() ->
+                    leaders.addAll(
+                            nodes.stream().filter(LocalClusterTest::leadsWithRecords).toList()));
+            return leaders.getFirst();
+        } catch (AssertionError none) {
+            StringBuilder story = new StringBuilder("no leader has records; produce: ");
+            story.append(produced.hasEnded() ? produced.result().printed() : "still runs\n");
+            story.append(cli.run("status").printed());
+            nodes.forEach(node -> story.append(cli.run("logs", node.name(), "-n", "12").printed()));
+            throw new AssertionError(story.toString(), none);
+        }
     }
 
     private static boolean leadsWithRecords(LocalNode node) {
