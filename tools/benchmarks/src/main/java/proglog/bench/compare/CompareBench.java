@@ -55,6 +55,7 @@ import proglog.grpc.StatusLine;
         })
 public final class CompareBench implements Callable<Integer> {
 
+    private static final int KILLS = 10;
     private static final int TURN = 2; // a client that fills its buffer first needs some time
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -87,6 +88,19 @@ public final class CompareBench implements Callable<Integer> {
                     "How long each system works before anything is measured (default: 18 with"
                             + " --quick, else 120).")
     private Optional<Integer> warmUp = Optional.empty();
+
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            description = "How often each leader is killed (default: 1 with --quick, else 10).")
+    private Optional<Integer> kills = Optional.empty();
+
+    @Option(
+            names = "--checkout",
+            paramLabel = "DIR",
+            description =
+                    "Compare also with the nodes of this checkout of Proglog, which is built.")
+    private Optional<Path> checkout = Optional.empty();
 
     /// Runs the command.
     public static void main(String[] args) {
@@ -126,6 +140,10 @@ public final class CompareBench implements Callable<Integer> {
                         systems.isEmpty() ? OtherSystems.NAMES : systems,
                         isPlain,
                         warmUp.map(Duration::ofSeconds).orElse(options.scale().warmUp()),
+                        Math.max(
+                                1,
+                                kills.orElse(options.scale().name().equals("quick") ? 1 : KILLS)),
+                        checkout,
                         progress)
                 .run();
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import proglog.bench.MachineInfo;
 import proglog.bench.Scale;
@@ -30,6 +31,8 @@ import proglog.security.TlsFiles;
 /// @param systems the others' names
 /// @param isPlain whether the others use no TLS; ours always does
 /// @param warmUp how long each system works before anything is measured
+/// @param kills how often the leader of each is killed
+/// @param checkout another version of ours that takes part
 /// @param progress shows the current load
 record CompareRun(
         Path directory,
@@ -38,6 +41,8 @@ record CompareRun(
         List<String> systems,
         boolean isPlain,
         Duration warmUp,
+        int kills,
+        Optional<Path> checkout,
         StatusLine progress) {
 
     private static final long DISK_BYTES = 24L << 30; // all systems, three copies each
@@ -48,6 +53,10 @@ record CompareRun(
             String commit = SourceCommit.current();
             progress.show("starting");
             try (ProglogSystem ours = ProglogSystem.start(scratch.next());
+                    ProglogSystem earlier =
+                            checkout.isPresent()
+                                    ? ProglogSystem.start(scratch.next(), checkout.get())
+                                    : null;
                     OtherSystems others =
                             OtherSystems.start(
                                     ServerPrograms.here(),
@@ -56,6 +65,9 @@ record CompareRun(
                                     Set.copyOf(systems))) {
                 List<ComparedSystem> all = new ArrayList<>();
                 all.add(ours);
+                if (earlier != null) {
+                    all.add(earlier);
+                }
                 all.addAll(others.contenders());
                 return compare(scratch, all, new LinkedHashMap<>(others.absent()), commit, machine);
             }
@@ -79,30 +91,38 @@ record CompareRun(
             String commit,
             MachineInfo machine)
             throws IOException, InterruptedException {
-        List<CompareReport.Entrant> entrants = new ArrayList<>();
-        for (ComparedSystem each : contenders) {
-            entrants.add(entrant(each, scratch.next()));
-        }
-        progress.show("warming up for %s s each".formatted(warmUp.toSeconds()));
-        List<Comparison> comparisons =
-                new ArrayList<>(
-                        new LoadComparison(
-                                        contenders,
-                                        ComparedLoad.warmUp(warmUp),
-                                        scale.withRounds(1))
-                                .run());
+        List<Comparison> comparisons = new ArrayList<>();
         int number = 0;
+        warmUp(contenders, ComparedLoad.warmUpBatches(warmUp));
         for (Map.Entry<String, ComparedLoad> load : ComparedLoad.all().entrySet()) {
             if (loads.contains(load.getKey())) {
                 progress.show("[%s/%s] %s".formatted(++number, loads.size(), load.getKey()));
-                LoadComparison comparison = new LoadComparison(contenders, load.getValue(), scale);
+                boolean isSeldom = load.getValue().rounds() == ComparedLoad.Frequency.SELDOM;
+                LoadComparison comparison =
+                        new LoadComparison(
+                                contenders,
+                                load.getValue(),
+                                isSeldom ? scale.withRounds(kills) : scale);
                 comparisons.addAll(comparison.run());
                 comparison
                         .failures()
                         .forEach((name, why) -> absent.put(name + " " + load.getKey(), why));
             }
+            if (load.getKey().equals(ComparedLoad.AFTER_BATCHES)) {
+                warmUp(contenders, ComparedLoad.warmUpRest(warmUp));
+            }
+        }
+        List<CompareReport.Entrant> entrants = new ArrayList<>();
+        for (ComparedSystem each : contenders) {
+            entrants.add(entrant(each, scratch.next()));
         }
         return CompareReport.of(isPlain, scale, commit, machine, entrants, absent, comparisons);
+    }
+
+    private void warmUp(List<ComparedSystem> contenders, ComparedLoad work)
+            throws IOException, InterruptedException {
+        progress.show("warming up, for %s s each in all".formatted(warmUp.toSeconds()));
+        var _ = new LoadComparison(contenders, work, scale.withRounds(1)).run();
     }
 
     private CompareReport.Entrant entrant(ComparedSystem contender, Path directory)

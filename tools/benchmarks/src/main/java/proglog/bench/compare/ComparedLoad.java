@@ -1,16 +1,18 @@
 package proglog.bench.compare;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import proglog.bench.Callers;
 import proglog.bench.ProcessorTime;
 import proglog.bench.RawFiles;
 import proglog.bench.Samples;
 import proglog.bench.Scale;
-import proglog.bench.Workload;
 import proglog.bench.compare.others.ComparedSystem;
 
 /// A load that every system gets. Immutable.
@@ -21,6 +23,9 @@ import proglog.bench.compare.others.ComparedSystem;
 /// @param measure measures one round
 record ComparedLoad(
         List<Question> questions, Preparation prepare, Frequency rounds, Measure measure) {
+
+    /// The load that comes between the two halves of the warm-up.
+    static final String AFTER_BATCHES = "after-batches";
 
     private static final int SMALL = 100;
     private static final int LARGE = 1_024;
@@ -34,7 +39,11 @@ record ComparedLoad(
     record Question(String name, String text, String unit, boolean isLessBetter) {}
 
     enum Frequency {
+        /// Many rounds, after some that do not count.
         OFTEN,
+        /// A few rounds, and none before: they would warm up what is to be measured cold.
+        AT_ONCE,
+        /// Rounds that take seconds.
         SELDOM
     }
 
@@ -48,99 +57,138 @@ record ComparedLoad(
         double[] of(ComparedSystem contender, Scale scale) throws IOException, InterruptedException;
     }
 
+    @FunctionalInterface
+    private interface Append {
+        void to(ComparedSystem contender, byte[] value) throws IOException, InterruptedException;
+    }
+
+    @FunctionalInterface
+    private interface Rate {
+        double measure() throws IOException, InterruptedException;
+    }
+
     /// All of them, in the order in which they are run.
     static Map<String, ComparedLoad> all() {
         Map<String, ComparedLoad> all = new LinkedHashMap<>();
+        all.put(
+                AFTER_BATCHES,
+                latency(
+                        AFTER_BATCHES,
+                        "one 100-byte record after the other, on nodes that have seen only batches",
+                        Frequency.AT_ONCE,
+                        ComparedSystem::send));
         all.put("batches", batches(SMALL, "batches", "100-byte records in batches"));
         all.put("reads", reads());
         all.put("large-batches", batches(LARGE, "large-batches", "1 KiB records in batches"));
-        all.put("latency", latency());
+        all.put(
+                "latency",
+                latency(
+                        "latency",
+                        "one 100-byte record after the other",
+                        Frequency.OFTEN,
+                        ComparedSystem::append));
         all.put("callers", callers());
+        all.put("memory", memory());
         all.put("failover", failover());
         return all;
     }
 
-    /// Measures nothing: a system appends in batches, reads, and appends from one thread and from
-    /// many, for `turn` in all. JIT compilers need minutes of work, of each kind that is measured.
-    static ComparedLoad warmUp(Duration turn) {
-        byte[] value = Workload.noise(SMALL);
+    /// Measures nothing: the first part of a warm-up of `turn` in all. JIT compilers need minutes
+    /// of work, of each kind that is measured.
+    static ComparedLoad warmUpBatches(Duration turn) {
+        Supplier<byte[]> values = new FreshValues(SMALL);
+        return unmeasured(
+                contender -> contender.batchedRate(values, turn.dividedBy(10).multipliedBy(3)));
+    }
+
+    /// The rest of it: a system reads, and appends from many threads and from one.
+    static ComparedLoad warmUpRest(Duration turn) {
+        Supplier<byte[]> values = new FreshValues(SMALL);
         Duration tenth = turn.dividedBy(10);
+        return unmeasured(contender -> {
+            var _ = contender.readRate(tenth);
+            var _ = Callers.rate(CALLERS, tenth, () -> contender.append(values.get()));
+            return Callers.rate(1, tenth.multipliedBy(5), () -> contender.append(values.get()));
+        });
+    }
+
+    @FunctionalInterface
+    private interface Work {
+        double of(ComparedSystem contender) throws IOException, InterruptedException;
+    }
+
+    private static ComparedLoad unmeasured(Work work) {
         return new ComparedLoad(
                 List.of(),
                 ComparedLoad::nothing,
                 Frequency.SELDOM,
-                (contender, _) -> {
-                    var _ = contender.batchedRate(value, tenth.multipliedBy(3));
-                    var _ = contender.readRate(tenth);
-                    var _ = Callers.rate(CALLERS, tenth, () -> contender.append(value));
-                    var _ = Callers.rate(1, tenth.multipliedBy(5), () -> contender.append(value));
-                    return new double[0];
-                });
+                (contender, _) -> new double[] {work.of(contender)});
     }
 
     private static ComparedLoad batches(int bytes, String name, String text) {
-        byte[] value = Workload.noise(bytes);
+        Supplier<byte[]> values = new FreshValues(bytes);
         return new ComparedLoad(
-                List.of(
-                        new Question(name, text, "records/s", false),
-                        new Question(
-                                name + "-cpu",
-                                "the same: processor time of the three nodes for a record",
-                                "µs",
-                                true)),
+                rateAndCost(name, text),
                 ComparedLoad::nothing,
                 Frequency.OFTEN,
-                (contender, scale) -> {
-                    Duration before = ProcessorTime.of(contender.processes());
-                    long start = System.nanoTime();
-                    double rate = contender.batchedRate(value, scale.syncTime());
-                    double records = rate * RawFiles.seconds(start);
-                    Duration used = ProcessorTime.of(contender.processes()).minus(before);
-                    return new double[] {rate, Math.max(1, used.toNanos()) / 1e3 / records};
-                });
+                (contender, scale) ->
+                        withCost(contender, () -> contender.batchedRate(values, scale.syncTime())));
     }
 
     private static ComparedLoad reads() {
         return new ComparedLoad(
-                List.of(
-                        new Question(
-                                "reads",
-                                "100-byte records read from the first one on",
-                                "records/s",
-                                false)),
+                rateAndCost("reads", "100-byte records read from the first one on"),
                 ComparedLoad::fill,
                 Frequency.OFTEN,
-                (contender, scale) -> new double[] {contender.readRate(scale.syncTime())});
+                (contender, scale) ->
+                        withCost(contender, () -> contender.readRate(scale.syncTime())));
+    }
+
+    private static List<Question> rateAndCost(String name, String text) {
+        return List.of(
+                new Question(name, text, "records/s", false),
+                new Question(
+                        name + "-cpu",
+                        "the same: processor time of the three nodes for a record",
+                        "µs",
+                        true));
+    }
+
+    private static double[] withCost(ComparedSystem contender, Rate records)
+            throws IOException, InterruptedException {
+        Duration before = ProcessorTime.of(contender.processes());
+        long start = System.nanoTime();
+        double rate = records.measure();
+        double count = rate * RawFiles.seconds(start);
+        Duration used = ProcessorTime.of(contender.processes()).minus(before);
+        return new double[] {rate, Math.max(1, used.toNanos()) / 1e3 / count};
     }
 
     // Ensures that there are records to read.
     private static void fill(ComparedSystem contender, Scale scale)
             throws IOException, InterruptedException {
-        byte[] value = Workload.noise(SMALL);
+        Supplier<byte[]> values = new FreshValues(SMALL);
         for (int i = 0; i < ROUNDS_TO_READ; i++) {
-            var _ = contender.batchedRate(value, scale.syncTime());
+            var _ = contender.batchedRate(values, scale.syncTime());
         }
     }
 
     private static void nothing(ComparedSystem contender, Scale scale) {}
 
-    private static ComparedLoad latency() {
-        byte[] value = Workload.noise(SMALL);
+    private static ComparedLoad latency(String name, String text, Frequency rounds, Append append) {
+        Supplier<byte[]> values = new FreshValues(SMALL);
         return new ComparedLoad(
                 List.of(
-                        new Question(
-                                "latency-p50",
-                                "one 100-byte record after the other: p50",
-                                "µs",
-                                true),
-                        new Question("latency-p99", "the same: p99", "µs", true)),
+                        new Question(name + "-p50", text + ": p50", "µs", true),
+                        new Question(name + "-p99", "the same: p99", "µs", true)),
                 ComparedLoad::nothing,
-                Frequency.OFTEN,
+                rounds,
                 (contender, scale) -> {
                     double[] micros = new double[scale.syncedAppends()];
                     for (int i = 0; i < micros.length; i++) {
+                        byte[] value = values.get();
                         long start = System.nanoTime();
-                        contender.append(value);
+                        append.to(contender, value);
                         micros[i] = (System.nanoTime() - start) / 1e3;
                     }
                     Samples samples = Samples.of(micros);
@@ -149,7 +197,7 @@ record ComparedLoad(
     }
 
     private static ComparedLoad callers() {
-        byte[] value = Workload.noise(SMALL);
+        Supplier<byte[]> values = new FreshValues(SMALL);
         return new ComparedLoad(
                 List.of(
                         new Question(
@@ -162,12 +210,42 @@ record ComparedLoad(
                 Frequency.OFTEN,
                 (contender, scale) ->
                         new double[] {
-                            Callers.rate(CALLERS, scale.syncTime(), () -> contender.append(value))
+                            Callers.rate(
+                                    CALLERS, scale.syncTime(), () -> contender.append(values.get()))
                         });
     }
 
+    private static ComparedLoad memory() {
+        return new ComparedLoad(
+                List.of(
+                        new Question(
+                                "memory",
+                                "resident memory of the three nodes after these loads, without"
+                                        + " mapped files",
+                                "MiB",
+                                true)),
+                ComparedLoad::nothing,
+                Frequency.AT_ONCE,
+                (contender, _) -> new double[] {residentMiB(contender.processes())});
+    }
+
+    private static double residentMiB(List<Long> processes) throws IOException {
+        double kibibytes = 1; // a ratio needs more than 0, also where there is no /proc
+        for (long process : processes) {
+            Path status = Path.of("/proc", String.valueOf(process), "status");
+            for (String line :
+                    Files.exists(status) ? Files.readAllLines(status) : List.<String>of()) {
+                kibibytes +=
+                        line.startsWith("RssAnon:")
+                                ? Long.parseLong(line.replaceAll("\\D", ""))
+                                : 0;
+            }
+        }
+        return kibibytes / 1024;
+    }
+
     private static ComparedLoad failover() {
-        byte[] value = Workload.noise(SMALL);
+        Supplier<byte[]> values = new FreshValues(SMALL);
         return new ComparedLoad(
                 List.of(
                         new Question(
@@ -180,7 +258,7 @@ record ComparedLoad(
                 (contender, _) -> {
                     long start = System.nanoTime();
                     contender.killLeader();
-                    contender.append(value);
+                    contender.append(values.get());
                     double seconds = RawFiles.seconds(start);
                     contender.restoreKilled();
                     return new double[] {seconds};

@@ -46,13 +46,8 @@ final class LoadComparison {
                     round(round);
                 }
             }
-            case SELDOM -> {
-                for (int round = 0;
-                        round < Math.clamp(scale.rounds() / 7, 1, MIN_ROUNDS);
-                        round++) {
-                    round(round);
-                }
-            }
+            case AT_ONCE -> rounds(MIN_ROUNDS);
+            case SELDOM -> rounds(scale.rounds());
         }
         return comparisons();
     }
@@ -60,6 +55,12 @@ final class LoadComparison {
     /// The failure of each system that was left out, by its name.
     Map<String, String> failures() {
         return failures;
+    }
+
+    private void rounds(int count) throws IOException, InterruptedException {
+        for (int round = 0; round < count; round++) {
+            round(round);
+        }
     }
 
     private void warmUp() throws IOException, InterruptedException {

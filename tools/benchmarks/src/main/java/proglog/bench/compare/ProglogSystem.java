@@ -1,9 +1,15 @@
 package proglog.bench.compare;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import proglog.Bytes;
 import proglog.CommitLogException;
 import proglog.bench.RawFiles;
@@ -21,6 +27,7 @@ import proglog.loadbalance.Proglog;
 final class ProglogSystem implements ComparedSystem {
 
     static final String NAME = "ours";
+    static final String OTHER = "checkout";
 
     private static final int POLL_INTERVAL = 256; // at a clock that would cost more than a record
 
@@ -33,11 +40,14 @@ final class ProglogSystem implements ComparedSystem {
                     true,
                     "the record, by 2 of 3 nodes at least");
 
+    private final SystemInfo info;
     private final BenchCluster cluster;
     private final Proglog proglog;
     private final Producer producer;
 
-    private ProglogSystem(BenchCluster cluster, Proglog proglog, Producer producer) {
+    private ProglogSystem(
+            SystemInfo info, BenchCluster cluster, Proglog proglog, Producer producer) {
+        this.info = info;
         this.cluster = cluster;
         this.proglog = proglog;
         this.producer = producer;
@@ -45,23 +55,56 @@ final class ProglogSystem implements ComparedSystem {
 
     /// Starts the cluster in a new `directory`.
     static ProglogSystem start(Path directory) throws IOException, InterruptedException {
-        BenchCluster cluster = BenchCluster.start(directory, HEAP, Main.class, List.of());
+        return start(directory, FACTS, HEAP);
+    }
+
+    /// The same with the nodes of another checkout, which is built. The client is ours.
+    static ProglogSystem start(Path directory, Path checkout)
+            throws IOException, InterruptedException {
+        Path built = checkout.resolve("ch09-loadbalance/target").toAbsolutePath();
+        if (!Files.isDirectory(built.resolve("lib"))) {
+            throw new IOException(
+                    "%s is not built: ./mvnw -DskipTests package".formatted(checkout));
+        }
+        List<String> path = new ArrayList<>(List.of(built.resolve("classes").toString()));
+        try (DirectoryStream<Path> ours =
+                Files.newDirectoryStream(built.resolve("lib"), "ch*.jar")) {
+            ours.forEach(
+                    jar -> path.add(jar.toString())); // before the libraries, as in the launcher
+        }
+        path.add(built.resolve("lib") + File.separator + "*");
+        List<String> flags = new ArrayList<>(HEAP);
+        flags.addAll(List.of("-cp", String.join(File.pathSeparator, path))); // the last one counts
+        SystemInfo info =
+                new SystemInfo(
+                        OTHER,
+                        "another checkout",
+                        "its nodes, and our client",
+                        true,
+                        FACTS.synced());
+        return start(directory, info, flags);
+    }
+
+    private static ProglogSystem start(Path directory, SystemInfo info, List<String> flags)
+            throws IOException, InterruptedException {
+        BenchCluster cluster = BenchCluster.start(directory, flags, Main.class, List.of());
         Proglog proglog = Proglog.connect(cluster.target(), cluster.client());
-        return new ProglogSystem(cluster, proglog, proglog.producer());
+        return new ProglogSystem(info, cluster, proglog, proglog.producer());
     }
 
     @Override
     public SystemInfo info() {
-        return FACTS;
+        return info;
     }
 
     @Override
-    public double batchedRate(byte[] value, Duration time) throws IOException {
-        Bytes bytes = Bytes.wrap(value);
+    public double batchedRate(Supplier<byte[]> values, Duration time) throws IOException {
         AckCounter acks = new AckCounter();
         long end = System.nanoTime() + time.toNanos();
         do {
-            var _ = producer.send(bytes).whenComplete((_, failure) -> acks.done(1, failure));
+            var _ =
+                    producer.send(Bytes.wrap(values.get()))
+                            .whenComplete((_, failure) -> acks.done(1, failure));
         } while (System.nanoTime() - end < 0);
         producer.flush();
         return acks.rate();
@@ -73,6 +116,15 @@ final class ProglogSystem implements ComparedSystem {
             var _ = proglog.log().append(Bytes.wrap(value));
         } catch (CommitLogException failure) {
             throw new IOException("an append failed", failure);
+        }
+    }
+
+    @Override
+    public void send(byte[] value) throws IOException, InterruptedException {
+        try {
+            var _ = producer.send(Bytes.wrap(value)).get();
+        } catch (ExecutionException failure) {
+            throw new IOException("an append failed", failure.getCause());
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +45,7 @@ class CompareBenchTest {
         assertThat(command.execute("--systems=pulsar")).isEqualTo(2);
 
         assertThat(err.toString())
-                .contains("--only is batch, must be one of batches, reads")
+                .contains("--only is batch, must be one of after-batches, batches, reads")
                 .contains("--systems is pulsar, must be one of kafka-sync, kafka");
     }
 
@@ -57,7 +58,7 @@ class CompareBenchTest {
         assertThat(report.absent()).isEmpty();
         assertThat(report.systems()).hasSize(1 + OtherSystems.NAMES.size());
         assertThat(report.comparisons())
-                .hasSize(9)
+                .hasSize(13)
                 .allSatisfy(comparison ->
                         assertThat(comparison.results()).hasSize(1 + OtherSystems.NAMES.size()));
         assertThat(directory).isEmptyDirectory();
@@ -71,6 +72,8 @@ class CompareBenchTest {
                         systems,
                         false,
                         Duration.ofMillis(100),
+                        1,
+                        Optional.empty(),
                         new StatusLine(new PrintWriter(err), false))
                 .run();
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import proglog.bench.Scale;
 import proglog.bench.compare.others.ComparedSystem;
@@ -20,7 +21,9 @@ class LoadComparisonTest {
                     (contender, _) -> contender.append(new byte[0]),
                     ComparedLoad.Frequency.OFTEN,
                     (contender, scale) ->
-                            new double[] {contender.batchedRate(new byte[1], scale.syncTime())});
+                            new double[] {
+                                contender.batchedRate(new FreshValues(8), scale.syncTime())
+                            });
 
     private final List<String> turns = new ArrayList<>();
 
@@ -110,7 +113,7 @@ class LoadComparisonTest {
         }
 
         @Override
-        public double batchedRate(byte[] value, Duration time) throws IOException {
+        public double batchedRate(Supplier<byte[]> values, Duration time) throws IOException {
             turns.add(name);
             if (rate < 0) {
                 throw new IOException(name + " fell");

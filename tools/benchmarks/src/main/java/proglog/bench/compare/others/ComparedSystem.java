@@ -3,6 +3,7 @@ package proglog.bench.compare.others;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// A system that stores records on three nodes, in one configuration, with its own client. Many
 /// threads may append at once; the rest is for one thread.
@@ -11,12 +12,18 @@ public interface ComparedSystem extends AutoCloseable {
     /// Its name, settings and durability.
     SystemInfo info();
 
-    /// Appends `value` repeatedly for `time`, without waiting for each response. Returns the number
-    /// of acknowledged records per second.
-    double batchedRate(byte[] value, Duration time) throws IOException, InterruptedException;
+    /// Appends `values` for `time`, without waiting for each response. Returns the number of
+    /// acknowledged records per second.
+    double batchedRate(Supplier<byte[]> values, Duration time)
+            throws IOException, InterruptedException;
 
     /// Appends `value`, and retries while there is no leader.
     void append(byte[] value) throws IOException, InterruptedException;
+
+    /// The same through the client that [#batchedRate] uses, where that makes a difference.
+    default void send(byte[] value) throws IOException, InterruptedException {
+        append(value);
+    }
 
     /// Reads from the first record for `time`, or until the end. Returns the number of records per
     /// second.

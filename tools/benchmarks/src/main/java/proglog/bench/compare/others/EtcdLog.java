@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import proglog.bench.Await;
 import proglog.bench.etcd.v3.KVGrpc;
@@ -69,9 +71,8 @@ final class EtcdLog implements ComparedSystem {
     }
 
     @Override
-    public double batchedRate(byte[] value, Duration time)
+    public double batchedRate(Supplier<byte[]> values, Duration time)
             throws IOException, InterruptedException {
-        ByteString bytes = ByteString.copyFrom(value);
         KVGrpc.KVFutureStub calls = KVGrpc.newFutureStub(cluster.leader().channel());
         Semaphore room = new Semaphore(TRANSACTIONS_IN_FLIGHT);
         AckCounter acks = new AckCounter();
@@ -79,7 +80,7 @@ final class EtcdLog implements ComparedSystem {
         do {
             room.acquire();
             Futures.addCallback(
-                    calls.txn(transaction(bytes)),
+                    calls.txn(transaction(values)),
                     new Answer(acks, room),
                     MoreExecutors.directExecutor());
         } while (System.nanoTime() - end < 0);
@@ -87,9 +88,10 @@ final class EtcdLog implements ComparedSystem {
         return acks.rate();
     }
 
-    private TxnRequest transaction(ByteString value) {
+    private TxnRequest transaction(Supplier<byte[]> values) {
         TxnRequest.Builder transaction = TxnRequest.newBuilder();
         for (int i = 0; i < PUTS; i++) {
+            ByteString value = UnsafeByteOperations.unsafeWrap(values.get());
             transaction.addSuccess(RequestOp.newBuilder().setRequestPut(put(value)));
         }
         return transaction.build();

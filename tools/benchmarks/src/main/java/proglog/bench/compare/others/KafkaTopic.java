@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -92,11 +93,11 @@ final class KafkaTopic implements ComparedSystem {
     }
 
     @Override
-    public double batchedRate(byte[] value, Duration time) throws IOException {
-        var record = new ProducerRecord<byte[], byte[]>(info.name(), value);
+    public double batchedRate(Supplier<byte[]> values, Duration time) throws IOException {
         AckCounter acks = new AckCounter();
         long end = System.nanoTime() + time.toNanos();
         do {
+            var record = new ProducerRecord<byte[], byte[]>(info.name(), values.get());
             var _ = batches.send(record, (_, failure) -> acks.done(1, failure));
         } while (System.nanoTime() - end < 0);
         batches.flush();

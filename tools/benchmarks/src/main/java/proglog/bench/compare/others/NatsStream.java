@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import proglog.bench.Await;
 
 /// A stream of NATS JetStream on three nodes.
@@ -94,7 +95,7 @@ final class NatsStream implements ComparedSystem {
     }
 
     @Override
-    public double batchedRate(byte[] value, Duration time)
+    public double batchedRate(Supplier<byte[]> values, Duration time)
             throws IOException, InterruptedException {
         Semaphore room = new Semaphore(IN_FLIGHT);
         AckCounter acks = new AckCounter();
@@ -102,7 +103,7 @@ final class NatsStream implements ComparedSystem {
         do {
             room.acquire();
             var _ =
-                    stream.publishAsync(NatsCluster.STREAM, value)
+                    stream.publishAsync(NatsCluster.STREAM, values.get())
                             .whenComplete((_, failure) -> {
                                 acks.done(1, failure);
                                 room.release();
