@@ -1,7 +1,9 @@
 package proglog;
 
-/// Appends batches in order, and does not wait for one before it begins the next. One thread calls
-/// [#begin], and one thread may wait for the results.
+import java.util.Optional;
+
+/// Appends batches in order, and does not wait for one before it begins the next. One thread at a
+/// time begins, and one at a time may wait for the results.
 ///
 /// If a batch fails, all batches after it fail, too. So no batch is missing in the middle. The
 /// caller must wait for the result of every batch.
@@ -12,6 +14,12 @@ public interface Appender {
     /// An invalid batch, such as one that is too large, fails here with an
     /// [IllegalArgumentException]. It has no effect on the batches after it.
     Begun begin(Batch batch, Deadline deadline);
+
+    /// The same if neither this call nor [Begun#whenDone] has to wait; otherwise it does nothing,
+    /// and returns empty.
+    default Optional<Begun> tryBegin(Batch batch, Deadline deadline) {
+        return Optional.empty();
+    }
 
     /// A batch whose append has begun.
     interface Begun {

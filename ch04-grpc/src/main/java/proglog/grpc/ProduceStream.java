@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import proglog.Appender;
 import proglog.Batch;
@@ -21,6 +22,7 @@ import proglog.v1.ProduceResponse;
 /// It has two virtual threads: one begins appends, the other waits for them and answers. Requests
 /// that arrive while the log is busy are joined to one append. Memory is bounded: when the queue is
 /// full the client may send no more, and when the client reads no answers nothing more is appended.
+/// A request that finds the stream idle may pass both threads by: see [DirectAppends].
 final class ProduceStream implements StreamObserver<ProduceRequest> {
 
     private final CommitLog log;
@@ -28,12 +30,14 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
     private final Deadline deadline = LogService.deadline();
     private final RequestQueue queue = new RequestQueue();
     private final InFlightAppends inFlight = new InFlightAppends();
+    private final DirectAppends direct;
     private final Thread producing;
     private final Thread answering;
 
     private ProduceStream(CommitLog log, ServerCallStreamObserver<ProduceResponse> answers) {
         this.log = log;
         this.answers = answers;
+        this.direct = new DirectAppends(answers, deadline, this::stop);
         Context call = Context.current();
         this.producing = Thread.ofVirtual().name("produce").unstarted(call.wrap(this::produce));
         this.answering = Thread.ofVirtual().name("answer").unstarted(call.wrap(this::answerAll));
@@ -59,7 +63,8 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
     @Override
     public void onNext(ProduceRequest request) {
         try {
-            permit(queue.add(Wire.batch(request)));
+            Batch batch = Wire.batch(request);
+            permit(queue.isOpen() && direct.begin(batch) ? queue.passBy(batch) : queue.add(batch));
         } catch (IllegalArgumentException invalid) {
             queue.end(invalid); // fails in its turn, after the requests before it
         }
@@ -85,6 +90,7 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
     private void produce() {
         try {
             Appender appender = log.appender();
+            direct.use(appender);
             for (List<Batch> group = take(); !group.isEmpty(); group = take()) {
                 begin(appender, group);
             }
@@ -124,8 +130,9 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
     // The outermost frame of its thread.
     private void answerAll() {
         try {
-            for (var next = inFlight.next(); next.isPresent(); next = inFlight.next()) {
+            for (var next = next(); next.isPresent(); next = next()) {
                 answer(next.get());
+                direct.dequeued(next.get().batches().size());
             }
             answers.onCompleted();
         } catch (InterruptedException _) {
@@ -133,6 +140,14 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
         } catch (RuntimeException | Error failure) {
             producing.interrupt();
             FailureTranslation.end(answers, failure);
+        }
+    }
+
+    private Optional<InFlightAppends.Group> next() throws InterruptedException {
+        try {
+            return inFlight.next();
+        } finally {
+            direct.awaitAnswer(); // also before a failure or the end is told
         }
     }
 

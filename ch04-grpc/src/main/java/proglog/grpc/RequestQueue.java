@@ -30,7 +30,7 @@ final class RequestQueue {
     private long bytes; // of the batches; guarded by lock
     private int permits; // requests the client may still send; guarded by lock
     private long largest; // bytes of a batch so far, 0 before the first; guarded by lock
-    private boolean isEnded; // guarded by lock
+    private volatile boolean isEnded; // written under lock
     private Optional<IllegalArgumentException> rejection = Optional.empty(); // guarded by lock
 
     /// @param group batches that may be appended together; empty after the last one
@@ -55,15 +55,35 @@ final class RequestQueue {
             if (isEnded) {
                 return 0; // the client sent it before it knew that an earlier one was rejected
             }
-            permits--;
+            long size = bytes(batch);
             batches.add(batch);
-            bytes += bytes(batch);
-            largest = Math.max(largest, bytes(batch));
+            bytes += size;
             changed.signal();
-            return permitMore();
+            return arrived(size);
         } finally {
             lock.unlock();
         }
+    }
+
+    /// The same for a batch that is appended without waiting here.
+    int passBy(Batch batch) {
+        lock.lock();
+        try {
+            return arrived(bytes(batch));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private int arrived(long size) {
+        permits--;
+        largest = Math.max(largest, size);
+        return permitMore();
+    }
+
+    /// Whether more batches may follow.
+    boolean isOpen() {
+        return !isEnded;
     }
 
     /// None while the queue is full. Otherwise it tops the permits up when half of them are used;

@@ -1,5 +1,7 @@
 package proglog.observability;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import proglog.Appender;
 import proglog.Batch;
 import proglog.Deadline;
@@ -14,13 +16,26 @@ record MeteredAppender(Appender appender, LogMetrics metrics) implements Appende
     @Override
     public Begun begin(Batch batch, Deadline deadline) {
         long begun = System.nanoTime();
-        Begun append;
+        return timed(counted(() -> appender.begin(batch, deadline)), batch, begun);
+    }
+
+    @Override
+    public Optional<Begun> tryBegin(Batch batch, Deadline deadline) {
+        long begun = System.nanoTime();
+        return counted(() -> appender.tryBegin(batch, deadline))
+                .map(append -> timed(append, batch, begun));
+    }
+
+    private <T> T counted(Supplier<T> step) {
         try {
-            append = appender.begin(batch, deadline);
+            return step.get();
         } catch (RuntimeException failure) {
             metrics.failed("append", failure);
             throw failure;
         }
+    }
+
+    private Begun timed(Begun append, Batch batch, long begun) {
         return new Begun() {
 
             @Override
@@ -36,13 +51,8 @@ record MeteredAppender(Appender appender, LogMetrics metrics) implements Appende
     }
 
     private OffsetRange ended(Begun append, Batch batch, long begun) {
-        try {
-            OffsetRange offsets = append.await();
-            metrics.appended(batch.values(), System.nanoTime() - begun);
-            return offsets;
-        } catch (RuntimeException failure) {
-            metrics.failed("append", failure);
-            throw failure;
-        }
+        OffsetRange offsets = counted(append::await);
+        metrics.appended(batch.values(), System.nanoTime() - begun);
+        return offsets;
     }
 }

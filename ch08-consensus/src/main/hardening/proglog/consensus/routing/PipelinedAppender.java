@@ -60,6 +60,17 @@ public final class PipelinedAppender implements Appender {
 
     @Override
     public Begun begin(Batch batch, Deadline deadline) {
+        return begin(batch, deadline, false).orElseThrow();
+    }
+
+    // A proposal takes the state machine's lock. That is held during writes to the disk, unless the
+    // records stay in the engine's log.
+    @Override
+    public Optional<Begun> tryBegin(Batch batch, Deadline deadline) {
+        return consensus.commands().isPresent() ? begin(batch, deadline, true) : Optional.empty();
+    }
+
+    private Optional<Begun> begin(Batch batch, Deadline deadline, boolean onlyIfProposed) {
         AppendLimits.requireFits(batch, config.maxValueBytes());
         lock.lock();
         try {
@@ -68,36 +79,43 @@ public final class PipelinedAppender implements Appender {
                             batch,
                             deadline,
                             deadline.hasPassed() ? Optional.empty() : propose(batch));
+            if (onlyIfProposed && entry.proposal().isEmpty()) {
+                return Optional.empty();
+            }
             inFlight.add(entry);
-            return new Begun() {
-
-                @Override
-                public OffsetRange await() {
-                    return PipelinedAppender.this.await(entry);
-                }
-
-                // To append a batch in another way blocks.
-                @Override
-                public void whenDone(Runnable action) {
-                    if (entry.proposal().isEmpty()) {
-                        action.run();
-                        return;
-                    }
-                    var _ =
-                            entry.proposal()
-                                    .get()
-                                    .whenComplete((_, failure) -> {
-                                        if (failure == null) {
-                                            action.run();
-                                        } else {
-                                            Thread.startVirtualThread(action);
-                                        }
-                                    });
-                }
-            };
+            return Optional.of(begun(entry));
         } finally {
             lock.unlock();
         }
+    }
+
+    private Begun begun(Entry entry) {
+        return new Begun() {
+
+            @Override
+            public OffsetRange await() {
+                return PipelinedAppender.this.await(entry);
+            }
+
+            // To append a batch in another way blocks.
+            @Override
+            public void whenDone(Runnable action) {
+                if (entry.proposal().isEmpty()) {
+                    action.run();
+                    return;
+                }
+                var _ =
+                        entry.proposal()
+                                .get()
+                                .whenComplete((_, failure) -> {
+                                    if (failure == null) {
+                                        action.run();
+                                    } else {
+                                        Thread.startVirtualThread(action);
+                                    }
+                                });
+            }
+        };
     }
 
     private Optional<CompletableFuture<Acknowledged>> propose(Batch batch) {
