@@ -10,8 +10,8 @@ import java.util.Optional;
 import proglog.grpc.BatchStream;
 
 /// The producer's use of one [BatchStream] to the leader: tells the [SendBuffer] its events, and
-/// which stream they are of. The sender thread opens it and uses the stream; any thread may ask
-/// whether it is ready.
+/// which stream they are of. The sender thread opens it and uses the stream, and while that waits a
+/// caller may send; any thread may ask whether it is ready.
 final class ProduceConnection implements BatchStream.Listener {
 
     private final Channel channel;

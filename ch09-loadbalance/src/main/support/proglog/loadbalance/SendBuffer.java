@@ -17,6 +17,9 @@ import proglog.LogUnavailableException;
 /// and connections report what became of them. For many threads.
 final class SendBuffer {
 
+    private static final long MAX_DIRECT_BYTES = 16 * 1024; // it is encoded under the lock
+    private static final long WATCH_NANOS = Duration.ofSeconds(10).toNanos();
+
     private final SeenOffsets seen;
     private final SendResults results;
     private final long maxBytes;
@@ -29,6 +32,8 @@ final class SendBuffer {
     private final AwakeClock clock = new AwakeClock(System::nanoTime, InstantSource.system());
     private long bufferedBytes;
     private boolean isClosed;
+    private boolean isSenderWatching; // it waits, for a period of the clock at most
+    private long sentAt; // the last step of sending
 
     /// @param producerIds gives an id by which the cluster is to know the producer
     /// @param channel leads to the log
@@ -45,6 +50,7 @@ final class SendBuffer {
         this.queue = new BatchQueue(config, producerIds);
         this.logic =
                 new SenderLogic(config, queue, () -> new ProduceConnection(channel, this), now());
+        this.sentAt = now();
     }
 
     /// Takes `send` as soon as there is room for it; fails it when the buffer is closed. Throws a
@@ -63,19 +69,38 @@ final class SendBuffer {
                 return false;
             }
             long before = queue.lastNumber();
-            queue.add(send, now());
+            long now = now();
+            boolean wasIdle = queue.isEmpty();
+            queue.add(send, now);
             bufferedBytes += bytes;
             boolean isNewBatch = queue.lastNumber() != before;
             if (isNewBatch) {
                 results.expect(queue.lastNumber());
             }
-            if (isNewBatch || logic.canSend()) {
+            if (wasIdle ? !hasSent(bytes, now) : isNewBatch || logic.canSend()) {
                 work.signal();
             }
             return true;
         } finally {
             lock.unlock();
         }
+    }
+
+    // The caller of an idle producer sends a small batch itself, which spares a wake-up. Only while
+    // the sender thread waits: then the stream has no other user, and that thread will look in
+    // time.
+    private boolean hasSent(long bytes, long now) {
+        if (!isSenderWatching || bytes > MAX_DIRECT_BYTES || !logic.canSendAlone(now)) {
+            return false;
+        }
+        SenderLogic.Step.Send step = logic.send(now);
+        sentAt = now;
+        try {
+            step.connection().stream().send(step.batch().toBatch());
+        } catch (RuntimeException failure) {
+            step.connection().abandon("cannot send: " + failure);
+        }
+        return logic.maxWaitNanos(now) >= AwakeClock.PERIOD.toNanos();
     }
 
     /// See [Producer#withdraw].
@@ -128,12 +153,15 @@ final class SendBuffer {
                 long now = now();
                 Optional<SenderLogic.Step> step = logic.next(now, isClosed);
                 if (step.isPresent()) {
+                    sentAt = now;
                     return step.get();
                 }
-                long most = queue.isEmpty() ? Long.MAX_VALUE : AwakeClock.PERIOD.toNanos();
+                isSenderWatching = !queue.isEmpty() || now - sentAt < WATCH_NANOS;
+                long most = isSenderWatching ? AwakeClock.PERIOD.toNanos() : Long.MAX_VALUE;
                 var unused = work.awaitNanos(Math.min(most, logic.maxWaitNanos(now)));
             }
         } finally {
+            isSenderWatching = false;
             lock.unlock();
         }
     }

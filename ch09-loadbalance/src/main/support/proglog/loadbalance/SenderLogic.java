@@ -124,15 +124,22 @@ final class SenderLogic {
         if (now - connectedAt >= MAX_CONNECTION_NANOS) {
             return queue.hasInFlight() ? Optional.empty() : Optional.of(finish(current));
         }
-        if (!canSend()) {
-            return Optional.empty();
-        }
+        return canSend() ? Optional.of(send(now)) : Optional.empty();
+    }
+
+    /// Whether a batch can be sent now, and none is in flight.
+    boolean canSendAlone(long now) {
+        return !queue.hasInFlight() && now - connectedAt < MAX_CONNECTION_NANOS && canSend();
+    }
+
+    /// The step that sends the next batch, if [#canSend].
+    Step.Send send(long now) {
         if (!queue.hasInFlight()) {
             heardAt = now;
         }
         ProducerBatch next = queue.next();
         sent.add(next);
-        return Optional.of(new Step.Send(current, next));
+        return new Step.Send(connection.orElseThrow(), next);
     }
 
     /// The process has paused.
