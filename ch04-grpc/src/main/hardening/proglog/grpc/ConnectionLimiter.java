@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,11 +39,14 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     /// Applies the limits for connections to `builder`.
-    static NettyServerBuilder install(NettyServerBuilder builder, ServerLimits limits) {
+    static NettyServerBuilder install(
+            NettyServerBuilder builder,
+            ServerLimits limits,
+            Supplier<NioServerSocketChannel> port) {
         ConnectionLimiter limiter = new ConnectionLimiter(limits);
         return builder.channelFactory(
                         () -> {
-                            NioServerSocketChannel listener = new NioServerSocketChannel();
+                            NioServerSocketChannel listener = port.get();
                             listener.pipeline().addLast(limiter);
                             return listener;
                         })

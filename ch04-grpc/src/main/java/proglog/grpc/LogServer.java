@@ -16,6 +16,7 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
@@ -82,6 +84,8 @@ public final class LogServer implements AutoCloseable {
         private final List<ServerStreamTracer.Factory> tracers = new ArrayList<>();
         private final List<ServerServiceDefinition> services = new ArrayList<>();
 
+        private Supplier<NioServerSocketChannel> port = NioServerSocketChannel::new;
+
         private Builder() {}
 
         /// The server's certificate, and which clients it accepts. Default: plaintext, everyone.
@@ -116,10 +120,16 @@ public final class LogServer implements AutoCloseable {
             return this;
         }
 
-        /// Handles the messages of `service` on the event loops that read them: it must not block.
-        /// Default: each call has a virtual thread.
+        /// Handles the messages of `service`, or of the method with this full name, on the event
+        /// loops that read them: it must not block. Default: each call has a virtual thread.
         public Builder handleDirectly(String service) {
-            isDirect = method -> method.startsWith(service + "/");
+            isDirect = method -> method.equals(service) || method.startsWith(service + "/");
+            return this;
+        }
+
+        /// Listens with a channel of `port`, which may take connections of another protocol out.
+        public Builder listenWith(Supplier<NioServerSocketChannel> port) {
+            this.port = port;
             return this;
         }
 
@@ -207,7 +217,7 @@ public final class LogServer implements AutoCloseable {
                             .callExecutor(threads)
                             .maxInboundMessageSize(limits.messageBytes())
                             .maxInboundMetadataSize(limits.metadataBytes());
-            return ConnectionLimiter.install(builder, limits);
+            return ConnectionLimiter.install(builder, limits, port);
         }
     }
 

@@ -16,6 +16,7 @@ import proglog.consensus.NodeConfig;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
 import proglog.grpc.LogServer;
+import proglog.grpc.LogService;
 import proglog.grpc.Parts;
 import proglog.observability.Health;
 import proglog.observability.HealthWatch;
@@ -28,6 +29,7 @@ import proglog.security.Action;
 import proglog.security.MutualTls;
 import proglog.security.Security;
 import proglog.security.TlsFiles;
+import proglog.v1.LogGrpc;
 
 /// Starts what every node has around its log, and adds each part to the [Parts] that close it. The
 /// nodes of chapters 8 to 10 call [#open], [#join] and [#serve] in this order, and start their own
@@ -97,6 +99,9 @@ public final class NodeWiring {
                         .identify(logId)
                         .intercept(new AcknowledgementTrailers());
         services.forEach(guarded::serve);
+        if (services.stream().anyMatch(LogService.class::isInstance)) { // another one might block
+            guarded.handleDirectly(LogGrpc.getProduceStreamMethod().getFullMethodName());
+        }
         LogServer server = parts.add(guarded.start(bind), LogServer::close);
         health.listen(server::serving);
         parts.add(HealthWatch.start(health, HEALTH_PERIOD, READY_PERIOD), HealthWatch::close);

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.grpc.HostResolverProvider;
@@ -42,19 +43,27 @@ public final class PeerChannel extends Channel {
     private final String address;
     private final String clusterId;
     private final ManagedChannel channel;
+    private final LinkClient links;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isMissing = new AtomicBoolean(); // and that was logged
     private final AtomicInteger failures = new AtomicInteger(); // since there was a connection
     private final AtomicLong nextRetry = new AtomicLong(System.nanoTime());
+    private volatile boolean offersLinks; // as its last answer said
 
-    private PeerChannel(String address, String clusterId, ManagedChannel channel) {
+    private PeerChannel(
+            String address, String clusterId, ManagedChannel channel, LinkClient links) {
         this.address = address;
         this.clusterId = clusterId;
         this.channel = channel;
+        this.links = links;
     }
 
     static PeerChannel to(
-            String address, MutualTls tls, String clusterId, List<ClientInterceptor> outgoing) {
+            String address,
+            MutualTls tls,
+            String clusterId,
+            List<ClientInterceptor> outgoing,
+            LinkClient links) {
         ManagedChannel channel =
                 NettyChannelBuilder.forTarget(
                                 HostResolverProvider.target(address), tls.peerClient())
@@ -68,7 +77,7 @@ public final class PeerChannel extends Channel {
                         .disableRetry()
                         .intercept(outgoing)
                         .build();
-        PeerChannel peer = new PeerChannel(address, clusterId, channel);
+        PeerChannel peer = new PeerChannel(address, clusterId, channel, links);
         peer.watch(channel.getState(false));
         return peer;
     }
@@ -81,6 +90,8 @@ public final class PeerChannel extends Channel {
                     if (to == ConnectivityState.READY) {
                         failures.set(0);
                         listeners.forEach(Runnable::run);
+                    } else {
+                        offersLinks = false; // the node may come back in another version
                     }
                     if (to != ConnectivityState.SHUTDOWN) {
                         watch(to);
@@ -132,6 +143,19 @@ public final class PeerChannel extends Channel {
         return true;
     }
 
+    /// Opens a [PeerLink] in the background, if the node has offered links in an answer and none is
+    /// open. Once it is open, `receivers` gets it, on its thread. After a failed attempt, calls do
+    /// nothing for a while.
+    public void openLink(Function<PeerLink, PeerLink.Receiver> receivers) {
+        if (offersLinks) {
+            links.open(receivers);
+        }
+    }
+
+    boolean offersLinks() {
+        return offersLinks;
+    }
+
     /// Whether it is connected.
     public boolean isConnected() {
         return channel.getState(false) == ConnectivityState.READY;
@@ -171,6 +195,7 @@ public final class PeerChannel extends Channel {
         @Override
         public void onHeaders(Metadata headers) {
             reached();
+            offersLinks = LinkServer.VERSION.equals(headers.get(LinkServer.OFFER));
             super.onHeaders(headers);
         }
 
@@ -205,6 +230,7 @@ public final class PeerChannel extends Channel {
 
     void close() {
         channel.shutdownNow();
+        links.close();
     }
 
     void awaitClosed() {

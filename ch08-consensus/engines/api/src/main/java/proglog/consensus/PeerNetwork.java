@@ -11,16 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import proglog.grpc.LogServer;
 import proglog.grpc.ServerLimits;
 import proglog.security.MutualTls;
 import proglog.v1.LogGrpc;
 
 /// The calls between the nodes of one cluster: gRPC over mutual TLS ([MutualTls#peerServer]), with
-/// the cluster's id in each call. A call with another id is rejected.
+/// the cluster's id in each call. A call with another id is rejected. Entries may take a [PeerLink]
+/// instead.
 ///
-/// For many threads, except [#serve], [#intercept], [#start] and [#close], which are for the thread
-/// that starts and stops the node. Channels work before the node itself listens.
+/// For many threads, except [#serve], [#serveLinks], [#intercept], [#start] and [#close], which are
+/// for the thread that starts and stops the node. Channels work before the node itself listens.
 public final class PeerNetwork implements AutoCloseable {
 
     private static final int MIB = 1024 * 1024;
@@ -48,6 +51,8 @@ public final class PeerNetwork implements AutoCloseable {
     private final List<ClientInterceptor> outgoing = new CopyOnWriteArrayList<>();
     private final Map<String, PeerChannel> channels = new ConcurrentHashMap<>();
     private Optional<LogServer> server = Optional.empty(); // by the thread that starts the node
+    private Optional<LinkServer> links = Optional.empty(); // the same
+    private volatile UnaryOperator<Function<PeerLink, PeerLink.Receiver>> linked = same -> same;
     private volatile boolean isClosed; // set once, by close
 
     private PeerNetwork(MutualTls tls, String clusterId, LogServer.Builder services) {
@@ -88,6 +93,13 @@ public final class PeerNetwork implements AutoCloseable {
         services.serve(service);
     }
 
+    /// Offers [PeerLink]s to other nodes, each with a receiver of `receivers`; before [#start].
+    public void serveLinks(Function<PeerLink, PeerLink.Receiver> receivers) {
+        LinkServer served = new LinkServer(clusterId, intercepted(receivers));
+        links = Optional.of(served);
+        services.intercept(served).listenWith(() -> new PeerPort(served));
+    }
+
     /// Lets `interceptor` see the calls of other nodes of the cluster; before [#start].
     public void intercept(ServerInterceptor interceptor) {
         services.intercept(interceptor);
@@ -96,6 +108,16 @@ public final class PeerNetwork implements AutoCloseable {
     // For calls to other nodes; before the first channel.
     void interceptCalls(ClientInterceptor interceptor) {
         outgoing.add(interceptor);
+    }
+
+    // For links in both directions; before the first one.
+    void interceptLinks(UnaryOperator<Function<PeerLink, PeerLink.Receiver>> interceptor) {
+        linked = interceptor;
+    }
+
+    private Function<PeerLink, PeerLink.Receiver> intercepted(
+            Function<PeerLink, PeerLink.Receiver> receivers) {
+        return link -> linked.apply(receivers).apply(link);
     }
 
     /// Listens on `bind`, where port 0 means any free one.
@@ -113,7 +135,14 @@ public final class PeerNetwork implements AutoCloseable {
     public PeerChannel channel(String address) {
         PeerChannel channel =
                 channels.computeIfAbsent(
-                        address, to -> PeerChannel.to(to, tls, clusterId, outgoing));
+                        address,
+                        to ->
+                                PeerChannel.to(
+                                        to,
+                                        tls,
+                                        clusterId,
+                                        outgoing,
+                                        new LinkClient(to, tls, clusterId, this::intercepted)));
         if (isClosed) {
             channel.close();
         }
@@ -125,6 +154,7 @@ public final class PeerNetwork implements AutoCloseable {
     public void close() {
         isClosed = true;
         channels.values().forEach(PeerChannel::close);
+        links.ifPresent(LinkServer::close);
         server.ifPresent(LogServer::close);
         channels.values().forEach(PeerChannel::awaitClosed);
     }

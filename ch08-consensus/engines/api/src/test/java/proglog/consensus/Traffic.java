@@ -15,9 +15,12 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// The messages that a node sends and receives. A test can pause them, as if the node's process
 /// were stopped. For many threads.
@@ -35,7 +38,32 @@ final class Traffic implements ClientInterceptor, ServerInterceptor {
         Traffic traffic = new Traffic();
         network.intercept(traffic);
         network.interceptCalls(traffic);
+        network.interceptLinks(receivers -> link -> traffic.following(link, receivers));
         return traffic;
+    }
+
+    // A frame's bytes do not last, so the link's thread waits with it, as in a stopped process.
+    private PeerLink.Receiver following(
+            PeerLink link, Function<PeerLink, PeerLink.Receiver> receivers) {
+        SynchronizationContext out = order();
+        SynchronizationContext in = order();
+        link.sendThrough(frame -> pass(out, 1, frame));
+        PeerLink.Receiver receiver = receivers.apply(link);
+        return new PeerLink.Receiver() {
+
+            @Override
+            public void received(PeerLink.Frame frame) throws IOException {
+                CompletableFuture<Void> turn = new CompletableFuture<>();
+                pass(in, 1, () -> turn.complete(null));
+                turn.join();
+                receiver.received(frame);
+            }
+
+            @Override
+            public void closed(Exception reason) {
+                pass(in, 0, () -> receiver.closed(reason));
+            }
+        };
     }
 
     /// Pauses all messages after this number of further ones, in either direction.

@@ -1,0 +1,94 @@
+package proglog.consensus;
+
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Offers links in the headers of gRPC's answers, and serves those that other nodes then open. For
+/// many threads.
+final class LinkServer implements ServerInterceptor, AutoCloseable {
+
+    /// The header of the offer. Its value is the version of links.
+    static final Metadata.Key<String> OFFER =
+            Metadata.Key.of("proglog-links", Metadata.ASCII_STRING_MARSHALLER);
+
+    static final String VERSION = "1";
+
+    /// Each node opens one link. A node that is refused goes on with gRPC.
+    static final int MAX_LINKS = 32;
+
+    private static final Logger logger = LoggerFactory.getLogger(LinkServer.class);
+
+    private final String clusterId;
+    private final Function<PeerLink, PeerLink.Receiver> receivers;
+    private final Semaphore room = new Semaphore(MAX_LINKS);
+    private final Set<PeerLink> links = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosed; // set once, by close
+
+    LinkServer(String clusterId, Function<PeerLink, PeerLink.Receiver> receivers) {
+        this.clusterId = clusterId;
+        this.receivers = receivers;
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return next.startCall(
+                new SimpleForwardingServerCall<>(call) {
+                    @Override
+                    public void sendHeaders(Metadata answer) {
+                        answer.put(OFFER, VERSION);
+                        super.sendHeaders(answer);
+                    }
+                },
+                headers);
+    }
+
+    /// Serves a connection whose certificate is checked and which has sent `greeting`, or closes
+    /// it.
+    void accept(SocketChannel socket, SSLEngine tls, ByteBuffer greeting) throws IOException {
+        if (!greeting.equals(PeerLink.greeting(clusterId)) || !room.tryAcquire()) {
+            socket.close();
+            return;
+        }
+        Thread.ofPlatform().daemon().name("link-in").start(() -> serve(socket, tls));
+    }
+
+    private void serve(SocketChannel socket, SSLEngine tls) {
+        try (socket;
+                TlsSocket secure = TlsSocket.on(socket, tls)) {
+            PeerLink link = new PeerLink(secure);
+            links.add(link);
+            try {
+                if (!isClosed) {
+                    secure.send(PeerLink.greeting(clusterId));
+                    link.read(receivers);
+                }
+            } finally {
+                links.remove(link);
+            }
+        } catch (IOException failure) {
+            logger.debug("a link has ended before its first frame", failure);
+        } finally {
+            room.release();
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        links.forEach(PeerLink::close);
+    }
+}

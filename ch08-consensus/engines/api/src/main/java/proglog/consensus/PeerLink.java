@@ -1,0 +1,107 @@
+package proglog.consensus;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/// A connection between two nodes for Raft's entries: frames over mutual TLS, without HTTP/2, which
+/// would double the processor time for a byte and for a round trip. For many threads.
+///
+/// A link is a second connection to a node's Raft port. [PeerChannel#openLink] opens it once the
+/// node has offered links over gRPC. The handshake is that of gRPC's connections, with the same
+/// checks of certificates, but names no application protocol. The caller then sends a greeting of
+/// 128 bytes, `proglog-link/1 <cluster id>` and zeros, and the other node returns it. Frames follow
+/// in both directions:
+///
+///     | group's length: 1 | head's length: 4 | data's length: 4 | group | head | data |
+///
+/// Sending never waits, so a caller may hold a lock; it must bound the bytes that are unanswered.
+/// Each end has one thread that reads. Any failure closes the link, and the frames in flight may be
+/// lost.
+public final class PeerLink implements AutoCloseable {
+
+    static final int GREETING_BYTES = 128;
+
+    private final TlsSocket socket;
+    private volatile Executor sending = Runnable::run; // replaced by tests, before the first frame
+
+    /// A message of the Raft group `group`. Immutable as long as the bytes are.
+    ///
+    /// @param group up to 255 characters of ASCII
+    /// @param head up to 1 MiB
+    /// @param data up to 64 MiB
+    public record Frame(String group, ByteBuffer head, ByteBuffer data) {}
+
+    /// Hears of a link's events, on its thread. While that is busy, the link is not read.
+    public interface Receiver {
+
+        /// Takes the next frame, whose data is overwritten afterwards. A failure closes the link.
+        void received(Frame frame) throws IOException;
+
+        /// The last event.
+        void closed(Exception reason);
+    }
+
+    PeerLink(TlsSocket socket) {
+        this.socket = socket;
+    }
+
+    static ByteBuffer greeting(String clusterId) {
+        byte[] text = ("proglog-link/1 " + clusterId).getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.wrap(Arrays.copyOf(text, GREETING_BYTES));
+    }
+
+    /// Sends `frame`, whose bytes must not change until it is answered or the link is closed.
+    public void send(Frame frame) {
+        ByteBuffer beginning = LinkFrames.beginning(frame);
+        sending.execute(() -> send(beginning, frame.data().duplicate()));
+    }
+
+    // So that a test can hold frames back.
+    void sendThrough(Executor executor) {
+        sending = executor;
+    }
+
+    private void send(ByteBuffer beginning, ByteBuffer data) {
+        try {
+            socket.send(beginning, data);
+        } catch (IOException _) {
+            close(); // the reading thread tells the receiver
+        }
+    }
+
+    /// Reads on this thread until the link is closed.
+    void read(Function<PeerLink, Receiver> receivers) {
+        Receiver receiver = receivers.apply(this);
+        LinkFrames frames = new LinkFrames(socket::read);
+        Exception reason = new IOException("the link's thread has failed");
+        try {
+            while (true) {
+                receiver.received(frames.next());
+            }
+        } catch (IOException | RuntimeException failure) {
+            reason = failure;
+        } finally {
+            close();
+            receiver.closed(reason);
+        }
+    }
+
+    /// Whether frames can be sent.
+    public boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    /// Ends the link at once. Closing again does nothing.
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException _) {
+            // The socket counts as closed nevertheless.
+        }
+    }
+}

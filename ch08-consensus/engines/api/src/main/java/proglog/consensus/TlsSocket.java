@@ -1,0 +1,267 @@
+package proglog.consensus;
+
+import static javax.net.ssl.SSLEngineResult.HandshakeStatus.NEED_TASK;
+import static javax.net.ssl.SSLEngineResult.HandshakeStatus.NEED_WRAP;
+import static javax.net.ssl.SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING;
+
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import jdk.net.ExtendedSocketOptions;
+
+/// TLS on a socket whose writers never wait. Any thread sends and closes; one thread reads.
+///
+/// The sending thread encrypts and writes by itself, so no other thread wakes. What the socket does
+/// not take at once stays in a backlog, unencrypted and uncopied. The reading thread writes that
+/// while it waits for bytes. The one lock guards the sending side, and is never held while a thread
+/// waits.
+final class TlsSocket implements Closeable {
+
+    /// The most buffers that the backlog holds. Their bytes are the senders' to bound.
+    static final int MAX_BACKLOG = 8_192;
+
+    private static final int BUFFER_BYTES = 256 * 1024;
+    private static final int BUFFERS_AT_ONCE = 16;
+
+    private final SocketChannel socket;
+    private final SSLEngine tls;
+    private final Selector selector;
+    private final SelectionKey key;
+    private final int recordBytes;
+
+    // Of the reading thread. The JDK's ciphers are fast on arrays only.
+    private final ByteBuffer received = ByteBuffer.allocate(BUFFER_BYTES).flip();
+    private final ByteBuffer decrypted;
+    private boolean isDrained; // the last read took all that the socket had
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final ArrayDeque<ByteBuffer> backlog = new ArrayDeque<>(); // guarded by lock
+    private final ByteBuffer encrypted = ByteBuffer.allocate(BUFFER_BYTES); // guarded by lock
+    // For an array, the JDK would keep native memory of this size in every thread that sends.
+    private final ByteBuffer unsent = ByteBuffer.allocateDirect(BUFFER_BYTES).flip(); // the same
+    private volatile boolean isBehind; // the socket is full; written under lock
+
+    private TlsSocket(SocketChannel socket, SSLEngine tls, Selector selector) throws IOException {
+        this.socket = socket;
+        this.tls = tls;
+        this.selector = selector;
+        this.key = socket.register(selector, SelectionKey.OP_READ);
+        this.recordBytes = tls.getSession().getPacketBufferSize();
+        this.decrypted = ByteBuffer.allocate(2 * recordBytes).flip();
+    }
+
+    /// Takes over a connected socket, before or after the handshake of `tls`.
+    static TlsSocket on(SocketChannel socket, SSLEngine tls) throws IOException {
+        socket.configureBlocking(false);
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        // An idle connection stays in the tables of routers, and ends when the other machine has.
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 10);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 2);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
+        }
+        Selector selector = Selector.open();
+        try {
+            return new TlsSocket(socket, tls, selector);
+        } catch (IOException | RuntimeException failure) {
+            selector.close();
+            throw failure;
+        }
+    }
+
+    /// Shakes hands as a client, on the reading thread.
+    void handshake(Duration patience) throws IOException {
+        tls.beginHandshake();
+        for (settle(); tls.getHandshakeStatus() != NOT_HANDSHAKING; settle()) {
+            decrypt(decrypted.compact(), patience);
+            decrypted.flip();
+        }
+    }
+
+    /// Sends `parts` one after the other. They must not change afterwards.
+    void send(ByteBuffer... parts) throws IOException {
+        lock.lock();
+        try {
+            if (backlog.size() + parts.length > MAX_BACKLOG) {
+                throw new IOException("the other end does not read");
+            }
+            for (ByteBuffer part : parts) {
+                if (part.hasRemaining()) {
+                    backlog.add(part);
+                }
+            }
+            if (!isBehind) {
+                flush();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    // Writes as much as the socket takes.
+    private void flush() throws IOException {
+        lock.lock();
+        try {
+            while (isWritten() && (!backlog.isEmpty() || tls.getHandshakeStatus() == NEED_WRAP)) {
+                encrypt();
+            }
+            if (isBehind != unsent.hasRemaining()) {
+                isBehind = unsent.hasRemaining();
+                key.interestOps(SelectionKey.OP_READ | (isBehind ? SelectionKey.OP_WRITE : 0));
+                selector.wakeup();
+            }
+        } catch (CancelledKeyException _) {
+            throw new ClosedChannelException();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isWritten() throws IOException {
+        if (unsent.hasRemaining()) {
+            socket.write(unsent);
+        }
+        return !unsent.hasRemaining();
+    }
+
+    private void encrypt() throws IOException {
+        ByteBuffer[] parts = new ByteBuffer[Math.min(backlog.size(), BUFFERS_AT_ONCE)];
+        var oldest = backlog.iterator();
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = oldest.next();
+        }
+        encrypted.clear();
+        do {
+            check(tls.wrap(parts, encrypted));
+        } while (parts.length > 0
+                && parts[parts.length - 1].hasRemaining()
+                && encrypted.remaining() >= recordBytes);
+        while (!backlog.isEmpty() && !backlog.element().hasRemaining()) {
+            backlog.remove();
+        }
+        unsent.clear().put(encrypted.flip()).flip();
+    }
+
+    /// Fills `target`. Fails when no byte has arrived for `patience`; zero means no limit.
+    void read(ByteBuffer target, Duration patience) throws IOException {
+        while (target.hasRemaining()) {
+            if (decrypted.hasRemaining()) {
+                int bytes = Math.min(decrypted.remaining(), target.remaining());
+                target.put(decrypted.array(), decrypted.position(), bytes);
+                decrypted.position(decrypted.position() + bytes);
+            } else if (target.remaining() >= recordBytes) {
+                decrypt(target, patience);
+            } else {
+                decrypt(decrypted.clear(), patience);
+                decrypted.flip();
+            }
+        }
+    }
+
+    // One record of TLS. It may be a message of TLS itself, such as a new key.
+    private void decrypt(ByteBuffer target, Duration patience) throws IOException {
+        if (!received.hasRemaining()) {
+            receive(patience);
+        }
+        SSLEngineResult result = tls.unwrap(received, target);
+        if (result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW) {
+            receive(patience);
+            return;
+        }
+        check(result);
+        if (result.getHandshakeStatus() != NOT_HANDSHAKING) {
+            settle();
+            while (isBehind && tls.getHandshakeStatus() == NEED_WRAP) { // it decrypts no more
+                key.interestOps(SelectionKey.OP_WRITE);
+                await(patience);
+                key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+                flush();
+            }
+        }
+    }
+
+    // Does what TLS asks for without a further byte from the other end.
+    private void settle() throws IOException {
+        runTasks();
+        flush();
+    }
+
+    private void check(SSLEngineResult result) throws IOException {
+        if (result.getStatus() != SSLEngineResult.Status.OK) {
+            throw new EOFException("TLS has ended: " + result.getStatus());
+        }
+        if (result.getHandshakeStatus() == NEED_TASK) {
+            runTasks();
+        }
+    }
+
+    private void runTasks() {
+        for (Runnable task = tls.getDelegatedTask(); task != null; task = tls.getDelegatedTask()) {
+            task.run();
+        }
+    }
+
+    private void receive(Duration patience) throws IOException {
+        received.compact();
+        int bytes;
+        do {
+            if (isDrained) {
+                await(patience);
+            }
+            if (isBehind) {
+                flush();
+            }
+            bytes = socket.read(received);
+            isDrained = received.hasRemaining();
+        } while (bytes == 0);
+        received.flip();
+        if (bytes < 0) {
+            throw new EOFException("the other end has closed the connection");
+        }
+    }
+
+    private void await(Duration patience) throws IOException {
+        long begin = System.nanoTime();
+        try {
+            if (selector.select(_ -> {}, patience.toMillis()) == 0
+                    && patience.isPositive()
+                    && System.nanoTime() - begin >= patience.toNanos()
+                    && selector.selectNow(_ -> {}) == 0) { // this process may have been paused
+                throw new SocketTimeoutException("silent for %s s".formatted(patience.toSeconds()));
+            }
+        } catch (ClosedSelectorException _) {
+            throw new ClosedChannelException();
+        }
+    }
+
+    boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    /// Ends the connection at once, and with it a read. Afterwards no sender's buffer is in use.
+    @Override
+    public void close() throws IOException {
+        lock.lock();
+        try (selector) {
+            backlog.clear();
+            socket.close();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
