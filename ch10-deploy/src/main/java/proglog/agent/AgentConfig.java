@@ -105,6 +105,9 @@ public record AgentConfig(
         Duration timeout = atMost(settings, Setting.ELECTION_TIMEOUT, MAX_TIMEOUT);
         settings.require(
                 timeout.compareTo(MIN_TIMEOUT) >= 0, Setting.ELECTION_TIMEOUT, "100ms or more");
+        long catchUpRate = settings.bytes(Setting.CATCH_UP_RATE);
+        // A pause has 100 ms at most, and follows a MiB.
+        settings.require(catchUpRate >= 10 << 20, Setting.CATCH_UP_RATE, "10MiB or more");
         long retainBytes = settings.bytes(Setting.RETAIN_BYTES);
         Duration retainAge = settings.time(Setting.RETAIN_AGE);
         ConsensusConfig config =
@@ -113,6 +116,7 @@ public record AgentConfig(
                         .withFiles(
                                 atLeast(settings, Setting.SEGMENT_BYTES),
                                 atLeast(settings, Setting.SNAPSHOT_BYTES))
+                        .withCatchUpRate(catchUpRate)
                         .withRetention(
                                 retainBytes == 0 ? Long.MAX_VALUE : retainBytes,
                                 retainAge.isZero() ? SegmentedLogConfig.FOREVER : retainAge);

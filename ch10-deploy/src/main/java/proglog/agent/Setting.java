@@ -85,6 +85,10 @@ public enum Setting {
                     + " 300 means 300ms"),
     SEGMENT_BYTES(SettingType.BYTES, "64MiB", "size at which the log starts a new file"),
     SNAPSHOT_BYTES(SettingType.BYTES, "1GiB", "how much the log grows between two snapshots"),
+    CATCH_UP_RATE(
+            SettingType.BYTES,
+            "100MiB",
+            "bytes a second for followers that lag while clients append; at least 10MiB"),
     RETAIN_BYTES(
             SettingType.BYTES, "0", "delete the oldest records above this total size; 0: never"),
     RETAIN_AGE(SettingType.TIME, "0s", "delete records that are older; 0s: never"),

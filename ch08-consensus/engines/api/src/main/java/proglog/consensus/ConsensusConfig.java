@@ -20,6 +20,8 @@ import proglog.storage.StorageListener;
 /// @param retainAge segments are deleted when their last record is older than this; a century or
 ///   more means [SegmentedLogConfig#FOREVER]
 /// @param disk hears of the log's syncs and segments; the engine atomix does not call it
+/// @param catchUpRate the bytes a second that followers who lag get while clients append, besides
+///   twice the bytes of those appends; only the engine jraft has this limit
 public record ConsensusConfig(
         ClusterNode self,
         Path directory,
@@ -29,7 +31,8 @@ public record ConsensusConfig(
         long snapshotBytes,
         long retainBytes,
         Duration retainAge,
-        StorageListener disk) {
+        StorageListener disk,
+        long catchUpRate) {
 
     /// The default election time-out, also of the settings and options of a node.
     public static final int ELECTION_TIMEOUT_SECONDS = 1;
@@ -37,6 +40,10 @@ public record ConsensusConfig(
     private static final Duration CENTURY = Duration.ofDays(100 * 365);
 
     private static final long MIB = 1024 * 1024;
+
+    // Nine tenths of the 117 MB/s that TCP carries over gigabit Ethernet, the slowest usual network
+    // between servers. On a full one, heartbeats and appends would wait in its queues.
+    private static final long CATCH_UP_RATE = 100 * MIB;
 
     /// Rejects invalid values.
     public ConsensusConfig {
@@ -49,11 +56,36 @@ public record ConsensusConfig(
         require(segmentBytes > 0, "segmentBytes", segmentBytes);
         require(snapshotBytes > 0, "snapshotBytes", snapshotBytes);
         require(retainBytes > 0, "retainBytes", retainBytes);
+        require(catchUpRate > 0, "catchUpRate", catchUpRate);
         require(retainAge.isPositive(), "retainAge", retainAge);
         retainAge = retainAge.compareTo(CENTURY) < 0 ? retainAge : SegmentedLogConfig.FOREVER;
     }
 
-    /// A configuration without a [StorageListener].
+    /// A configuration in which followers catch up with 100 MiB a second.
+    public ConsensusConfig(
+            ClusterNode self,
+            Path directory,
+            List<ClusterNode> founders,
+            Duration electionTimeout,
+            long segmentBytes,
+            long snapshotBytes,
+            long retainBytes,
+            Duration retainAge,
+            StorageListener disk) {
+        this(
+                self,
+                directory,
+                founders,
+                electionTimeout,
+                segmentBytes,
+                snapshotBytes,
+                retainBytes,
+                retainAge,
+                disk,
+                CATCH_UP_RATE);
+    }
+
+    /// The same without a [StorageListener].
     public ConsensusConfig(
             ClusterNode self,
             Path directory,
@@ -107,7 +139,8 @@ public record ConsensusConfig(
                 snapshotBytes,
                 retainBytes,
                 retainAge,
-                disk);
+                disk,
+                catchUpRate);
     }
 
     /// The same with this time-out.
@@ -121,7 +154,8 @@ public record ConsensusConfig(
                 snapshotBytes,
                 retainBytes,
                 retainAge,
-                disk);
+                disk,
+                catchUpRate);
     }
 
     /// The same with this size of files, and a snapshot after each `snapshotBytes` of log.
@@ -135,7 +169,8 @@ public record ConsensusConfig(
                 snapshotBytes,
                 retainBytes,
                 retainAge,
-                disk);
+                disk,
+                catchUpRate);
     }
 
     /// The same with this retention.
@@ -149,7 +184,8 @@ public record ConsensusConfig(
                 snapshotBytes,
                 retainBytes,
                 retainAge,
-                disk);
+                disk,
+                catchUpRate);
     }
 
     /// The same with this listener.
@@ -163,7 +199,23 @@ public record ConsensusConfig(
                 snapshotBytes,
                 retainBytes,
                 retainAge,
-                disk);
+                disk,
+                catchUpRate);
+    }
+
+    /// The same with this many bytes a second for followers that catch up.
+    public ConsensusConfig withCatchUpRate(long catchUpRate) {
+        return new ConsensusConfig(
+                self,
+                directory,
+                founders,
+                electionTimeout,
+                segmentBytes,
+                snapshotBytes,
+                retainBytes,
+                retainAge,
+                disk,
+                catchUpRate);
     }
 
     /// Whether retention deletes old records at all.

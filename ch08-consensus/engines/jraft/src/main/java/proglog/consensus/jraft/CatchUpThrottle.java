@@ -7,13 +7,9 @@ import java.util.concurrent.locks.ReentrantLock;
 /// A token bucket that throttles follower catch-up while appends are in progress. For many threads.
 ///
 /// Catch-up needs the same disks and processors as appends. While there are appends, followers
-/// catch up with [#BYTES_PER_SECOND] and twice the bytes of the appends, so always faster than the
-/// log grows. Without appends there is no limit. Times are those of [System#nanoTime].
+/// catch up with a fixed rate and twice the bytes of the appends, so always faster than the log
+/// grows. Without appends there is no limit. Times are those of [System#nanoTime].
 final class CatchUpThrottle {
-
-    /// Nine tenths of the 117 MB/s that TCP carries over gigabit Ethernet, the slowest usual link
-    /// between servers. On a full link, heartbeats and appends would wait in its queues.
-    static final long BYTES_PER_SECOND = 117_000_000L * 9 / 10;
 
     /// How many bytes are sent before the throttle takes effect.
     static final long BURST_BYTES = 8_000_000;
@@ -25,17 +21,19 @@ final class CatchUpThrottle {
     static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int SHARE = 2;
-    private static final double NANOS_PER_BYTE = 1e9 / BYTES_PER_SECOND;
-    private static final long BURST_NANOS = nanos(BURST_BYTES);
 
+    private final double nanosPerByte;
+    private final long burstNanos;
     private final ReentrantLock lock = new ReentrantLock();
     private long urgentUntil; // guarded by lock
     private long paidUntil; // the sent bytes have used up the time until then; guarded by lock
 
     /// Starts at the time `now`.
-    CatchUpThrottle(long now) {
+    CatchUpThrottle(long bytesPerSecond, long now) {
+        this.nanosPerByte = 1e9 / bytesPerSecond;
+        this.burstNanos = nanos(BURST_BYTES);
         this.urgentUntil = now;
-        this.paidUntil = now - BURST_NANOS;
+        this.paidUntil = now - burstNanos;
     }
 
     /// The pause in nanoseconds after `request`, which is sent at `now`. A request is urgent if it
@@ -47,7 +45,7 @@ final class CatchUpThrottle {
         long nanos = nanos(isUrgent ? -SHARE * bytes : bytes);
         lock.lock();
         try {
-            paidUntil = now + Math.clamp(paidUntil - now + nanos, -BURST_NANOS, MAX_PAUSE_NANOS);
+            paidUntil = now + Math.clamp(paidUntil - now + nanos, -burstNanos, MAX_PAUSE_NANOS);
             if (isUrgent) {
                 urgentUntil = now + EXPECTED_NANOS;
                 return 0;
@@ -58,7 +56,7 @@ final class CatchUpThrottle {
         }
     }
 
-    private static long nanos(long bytes) {
-        return (long) (bytes * NANOS_PER_BYTE);
+    private long nanos(long bytes) {
+        return (long) (bytes * nanosPerByte);
     }
 }

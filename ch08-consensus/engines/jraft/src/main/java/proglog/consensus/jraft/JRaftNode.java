@@ -113,6 +113,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             options.setServiceFactory(
                     new JRaftStorageFactory(log, votes, self.getEndpoint(), opened.snapshotLinks));
             network.serve(opened.server);
+            network.serveLinks(link -> InboundLink.begin(opened.server, link, node.getGroupId()));
             return opened;
         } catch (IOException | RuntimeException e) {
             log.close();
@@ -122,6 +123,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     void start(StateMachine applier) throws IOException {
         options.setFsm(applier);
+        GroupThreads.register(node.getGroupId());
         NodeManager.getInstance().addAddress(self().getEndpoint());
         try {
             init();

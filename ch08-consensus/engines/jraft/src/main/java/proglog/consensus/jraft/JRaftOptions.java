@@ -10,7 +10,6 @@ import com.alipay.sofa.jraft.util.Utils;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
@@ -27,12 +26,14 @@ final class JRaftOptions extends NodeOptions {
     private final PeerNetwork network;
     private final RaftLog log;
     private final CatchUpMargin catchUpMargin;
+    private final CatchUpThrottle throttle;
     private Isolation isolation = Isolation.NONE; // set before the node starts
 
-    private JRaftOptions(PeerNetwork network, RaftLog log, int electionMillis) {
+    private JRaftOptions(PeerNetwork network, RaftLog log, ConsensusConfig config) {
         this.network = network;
         this.log = log;
-        this.catchUpMargin = new CatchUpMargin(TimeUnit.MILLISECONDS.toNanos(electionMillis));
+        this.catchUpMargin = new CatchUpMargin(config.electionTimeout().toNanos());
+        this.throttle = new CatchUpThrottle(config.catchUpRate(), System.nanoTime());
     }
 
     /// Sizes JRaft's buffers and thread pools; must be called before JRaft is used. System
@@ -44,7 +45,7 @@ final class JRaftOptions extends NodeOptions {
     static void size() {
         setUnlessSet("jraft.recyclers.maxCapacityPerThread", 0);
         setUnlessSet("jraft.byte_buf.size", MIB);
-        setUnlessSet("jraft.closure.threadpool.size.max", QUEUE);
+        setUnlessSet("jraft.internal.closure.threadpool.size.max", QUEUE);
         setUnlessSet("jraft.rpc.closure.threadpool.size.max", QUEUE);
     }
 
@@ -67,7 +68,7 @@ final class JRaftOptions extends NodeOptions {
 
     static JRaftOptions of(ConsensusConfig config, PeerNetwork network, RaftLog log) {
         int electionMillis = Math.toIntExact(config.electionTimeout().toMillis());
-        JRaftOptions options = new JRaftOptions(network, log, electionMillis);
+        JRaftOptions options = new JRaftOptions(network, log, config);
         // JRaft checks its leader only once in this time. With a shorter one, it reacts after the
         // configured time-out on average.
         options.setElectionTimeoutMs(electionMillis * 4 / 5);
@@ -134,6 +135,10 @@ final class JRaftOptions extends NodeOptions {
 
     void isolation(Isolation isolation) {
         this.isolation = isolation;
+    }
+
+    CatchUpThrottle throttle() {
+        return throttle;
     }
 
     CatchUpMargin catchUpMargin() {

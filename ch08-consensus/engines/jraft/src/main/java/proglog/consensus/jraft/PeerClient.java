@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import proglog.consensus.PeerChannel;
 
-/// Calls one other node: entries go over one stream, everything else over another. For many
-/// threads.
+/// Calls one other node: entries go over a link or one stream, everything else over another stream.
+/// For many threads.
 ///
 /// It gives up a connection that brings no answers: after a partition, TCP would wait as long again
 /// before it retransmits.
@@ -65,7 +65,7 @@ final class PeerClient {
     }
 
     /// For how long the other node may store nothing, because of what it is being sent: the time of
-    /// the entries in flight on a slow link, and for a snapshot the time that it was fetched for
+    /// the entries in flight on a slow network, and for a snapshot the time that it was fetched for
     /// and as much again, in which the node checks it.
     ///
     /// @param fetchedNanos when a piece of a snapshot was last fetched

@@ -37,17 +37,18 @@ final class PeerRpcClient implements RpcClient {
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final FollowerProgress progress = new FollowerProgress();
     private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
-    private final CatchUpThrottle throttle = new CatchUpThrottle(System.nanoTime());
     private final ScheduledExecutorService sweeper =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("raft-rpc-timeout").factory());
     private volatile Optional<PeerNetwork> network = Optional.empty(); // set once, by init
+    private volatile Optional<CatchUpThrottle> throttle = Optional.empty(); // the same
     private volatile Isolation isolation = Isolation.NONE; // set once, by init
     private volatile Optional<ReplicatorGroup> replicators = Optional.empty(); // set once
 
     @Override
     public boolean init(RpcOptions options) {
         network = Optional.of(((JRaftOptions) options).network());
+        throttle = Optional.of(((JRaftOptions) options).throttle());
         isolation = ((JRaftOptions) options).isolation();
         var _ =
                 sweeper.scheduleAtFixedRate(
@@ -116,7 +117,7 @@ final class PeerRpcClient implements RpcClient {
                     // A new leader does not retry followers that it could not reach.
                     channel.onConnected(
                             () -> Thread.ofVirtual().name("raft-replicator").start(() -> wake(to)));
-                    return new PeerClient(channel, throttle);
+                    return new PeerClient(channel, throttle.orElseThrow());
                 });
     }
 

@@ -30,7 +30,7 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
     private final ExecutorService executor;
     private final Map<String, RpcProcessor<?>> processors;
     private final Isolation isolation;
-    private final Set<InboundStream> connections = ConcurrentHashMap.newKeySet();
+    private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile long fetchedNanos = System.nanoTime(); // written by any thread
 
     private PeerRpcServer(ExecutorService executor, RaftLog log, Isolation isolation) {
@@ -108,17 +108,17 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
         return executor;
     }
 
-    void begun(InboundStream connection) {
+    void begun(InboundConnection connection) {
         connections.add(connection);
     }
 
-    void ended(InboundStream connection) {
+    void ended(InboundConnection connection) {
         connections.remove(connection);
     }
 
     @Override
     public void close() {
-        connections.forEach(InboundStream::close);
+        connections.forEach(InboundConnection::close);
         executor.shutdown();
     }
 }

@@ -2,11 +2,11 @@ package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import proglog.consensus.PeerLink;
 
 /// A Raft message on the wire, and the id of its call. Immutable.
 ///
@@ -89,18 +90,52 @@ record RpcFrame(long id, Message message) {
         return NAME_AT + name().length() + message.getSerializedSize();
     }
 
-    byte[] encode() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(size());
-        writeTo(bytes);
-        return bytes.toByteArray();
+    byte[] encode() {
+        byte[] bytes = new byte[size()];
+        int begin = writeName(bytes);
+        try {
+            message.writeTo(CodedOutputStream.newInstance(bytes, begin, bytes.length - begin));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible); // the size is known
+        }
+        return bytes;
+    }
+
+    /// This frame for a link, with the bytes of entries apart and uncopied.
+    PeerLink.Frame forLink(String group) {
+        if (message instanceof RpcRequests.AppendEntriesRequest request) {
+            byte[] head = new RpcFrame(id, request.toBuilder().clearData().build()).encode();
+            return new PeerLink.Frame(
+                    group, ByteBuffer.wrap(head), request.getData().asReadOnlyByteBuffer());
+        }
+        return new PeerLink.Frame(group, ByteBuffer.wrap(encode()), ByteBuffer.allocate(0));
+    }
+
+    /// What [#forLink] was called on. The bytes of its entries are those of `frame`.
+    static RpcFrame of(PeerLink.Frame frame) throws IOException {
+        byte[] head = new byte[frame.head().remaining()];
+        frame.head().duplicate().get(head);
+        RpcFrame decoded = decode(head);
+        return decoded.message instanceof RpcRequests.AppendEntriesRequest request
+                ? new RpcFrame(
+                        decoded.id,
+                        request.toBuilder()
+                                .setData(UnsafeByteOperations.unsafeWrap(frame.data()))
+                                .build())
+                : decoded;
     }
 
     void writeTo(OutputStream target) throws IOException {
-        byte[] name = name().getBytes(StandardCharsets.US_ASCII);
-        byte[] head = new byte[NAME_AT + name.length];
-        ByteBuffer.wrap(head).putLong(id).put((byte) name.length).put(name);
+        byte[] head = new byte[NAME_AT + name().length()];
+        writeName(head);
         target.write(head);
         message.writeTo(target);
+    }
+
+    // With the id before it; returns where the message begins.
+    private int writeName(byte[] target) {
+        byte[] name = name().getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.wrap(target).putLong(id).put((byte) name.length).put(name).position();
     }
 
     private static RpcFrame decode(byte[] bytes) throws IOException {

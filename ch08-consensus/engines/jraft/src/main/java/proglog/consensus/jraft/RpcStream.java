@@ -5,11 +5,7 @@ import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.google.protobuf.Message;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
-import io.grpc.stub.ClientCallStreamObserver;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.ClientResponseObserver;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,18 +13,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import proglog.consensus.PeerChannel;
+import proglog.consensus.PeerLink;
 
-/// Sends calls to another node over one gRPC stream, in order. A call fails when it times out or
-/// the stream breaks; the next call opens a new stream. For many threads.
+/// Sends calls to another node in order, over a gRPC stream or, if they carry entries, over a link
+/// as soon as there is one. A call fails when it times out or its carrier breaks; the next call
+/// opens a new gRPC stream. For many threads.
+///
+/// The first request on a link may overtake the last ones on the stream. The follower then refuses
+/// it, as after any broken stream, and JRaft sends it again.
 ///
 /// Requests that the other node has not read yet stay in memory. JRaft limits their number, this
 /// class their size. An answer can be delayed, which keeps JRaft from sending the next request.
-final class RpcStream {
+final class RpcStream implements Carrier.Listener {
 
     private static final long MAX_BYTES_IN_FLIGHT = 48 * 1024 * 1024;
-    private static final long NANOS_PER_BYTE = 1_000; // of a slow link: 1 MB/s
+    private static final long NANOS_PER_BYTE = 1_000; // of a slow network: 1 MB/s
 
     private final PeerChannel channel;
     private final MethodDescriptor<RpcFrame, RpcFrame> method;
@@ -37,10 +37,11 @@ final class RpcStream {
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
     private final AtomicLong bytesInFlight = new AtomicLong();
     private long lastId; // guarded by lock
-    private Optional<Answers> open = Optional.empty(); // guarded by lock
+    private Optional<Carrier> stream = Optional.empty(); // guarded by lock
+    private volatile Optional<Carrier> link = Optional.empty(); // written by the link's thread
 
     private record Call(
-            Answers stream,
+            Carrier carrier,
             InvokeCallback callback,
             long deadline,
             long notBefore,
@@ -57,8 +58,8 @@ final class RpcStream {
 
     /// Sends `request`. `callback` gets the answer after `pauseNanos` at the earliest.
     ///
-    /// The time-out begins when a slow link would have carried all requests in flight. Otherwise a
-    /// large entry would be given up and sent again for ever.
+    /// The time-out begins when a slow network would have carried all requests in flight. Otherwise
+    /// a large entry would be given up and sent again for ever.
     void send(Message request, InvokeCallback callback, long timeoutNanos, long pauseNanos) {
         long now = System.nanoTime();
         int bytes = request.getSerializedSize();
@@ -69,11 +70,11 @@ final class RpcStream {
                         .passOn(callback);
                 return;
             }
-            Answers stream = stream();
+            Carrier carrier = carrier();
             long transfer = NANOS_PER_BYTE * bytesInFlight.addAndGet(bytes);
             Call call =
                     new Call(
-                            stream,
+                            carrier,
                             callback,
                             now + transfer + timeoutNanos,
                             now + pauseNanos,
@@ -82,27 +83,33 @@ final class RpcStream {
                             request instanceof InstallSnapshotRequest);
             long id = ++lastId;
             calls.put(id, call);
-            stream.send(new RpcFrame(id, request));
+            carrier.send(new RpcFrame(id, request));
         } finally {
             lock.unlock();
         }
     }
 
-    private Answers stream() {
-        Answers usable = open.filter(stream -> !stream.isBroken).orElseGet(this::openStream);
-        open = Optional.of(usable);
-        return usable;
+    private Carrier carrier() {
+        Optional<Carrier> linked = link;
+        if (linked.isPresent() && !linked.get().isBroken()) {
+            return linked.get();
+        }
+        if (method == RpcFrame.APPEND) {
+            channel.openLink(this::linked);
+        }
+        if (stream.isEmpty() || stream.get().isBroken()) {
+            stream = Optional.of(GrpcCarrier.open(channel, method, this));
+        }
+        return stream.get();
     }
 
-    private Answers openStream() {
-        Answers answers = new Answers();
-        // Answers need no thread of their own: they are small, or go to a callback's executor.
-        var options = CallOptions.DEFAULT.withExecutor(Runnable::run);
-        ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), answers);
-        return answers;
+    private LinkCarrier linked(PeerLink opened) {
+        LinkCarrier carrier = new LinkCarrier(opened, this);
+        link = Optional.of(carrier);
+        return carrier;
     }
 
-    /// How long a slow link takes for the requests in flight.
+    /// How long a slow network takes for the requests in flight.
     long transferNanos() {
         return NANOS_PER_BYTE * bytesInFlight.get();
     }
@@ -122,9 +129,11 @@ final class RpcStream {
         for (Map.Entry<Long, Call> entry : calls.entrySet()) {
             if (now - entry.getValue().deadline() >= 0) {
                 any = true;
-                end(
-                        entry.getKey(),
-                        CallResult.failed(new InvokeTimeoutException("no answer in time")));
+                var late = new InvokeTimeoutException("no answer in time");
+                if (entry.getValue().carrier() instanceof LinkCarrier carrier) {
+                    carrier.fail(late);
+                }
+                end(entry.getKey(), CallResult.failed(late), false);
             }
         }
         return any;
@@ -133,23 +142,46 @@ final class RpcStream {
     void cancel(String reason) {
         lock.lock();
         try {
-            open.ifPresent(stream -> stream.fail(new RemotingException(reason)));
+            stream.ifPresent(carrier -> carrier.fail(new RemotingException(reason)));
+            link.ifPresent(carrier -> carrier.fail(new RemotingException(reason)));
         } finally {
             lock.unlock();
         }
     }
 
-    private static void whenDue(@Nullable Call call, Runnable end) {
-        long pause = call == null ? 0 : call.notBefore() - System.nanoTime();
+    @Override
+    public void answered(RpcFrame answer) {
+        onAnswer.run();
+        Call call = calls.get(answer.id());
+        if (call == null) {
+            return;
+        }
+        CallResult result = CallResult.answered(answer.message());
+        long pause = call.notBefore() - System.nanoTime();
         if (pause > 0) {
             CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(end);
+                    .execute(() -> end(answer.id(), result, false));
         } else {
-            end.run();
+            end(answer.id(), result, call.carrier() instanceof LinkCarrier);
         }
     }
 
-    private void end(long id, CallResult result) {
+    @Override
+    public void broke(Carrier carrier, Throwable failure) {
+        Throwable reason =
+                failure instanceof InvokeTimeoutException
+                        ? failure
+                        : new RemotingException(failure);
+        calls.forEach((id, call) -> {
+            if (call.carrier().equals(carrier)) {
+                end(id, CallResult.failed(reason), false);
+            }
+        });
+    }
+
+    /// @param mayWait whether this thread serves only this follower, and so may send its next
+    ///   entries
+    private void end(long id, CallResult result, boolean mayWait) {
         Call call = calls.remove(id);
         if (call == null) {
             return;
@@ -157,59 +189,10 @@ final class RpcStream {
         bytesInFlight.addAndGet(-call.bytes());
         // If no other call is in flight, JRaft has sent all entries. It only counts this answer,
         // which takes less time than to wake another thread.
-        if (call.hasEntries() && result.isStored() && calls.isEmpty()) {
+        if (call.hasEntries() && result.isStored() && (mayWait || calls.isEmpty())) {
             result.pass(call.callback());
         } else {
             result.passOn(call.callback());
-        }
-    }
-
-    private final class Answers implements ClientResponseObserver<RpcFrame, RpcFrame> {
-
-        private volatile boolean isBroken; // set once
-        private volatile Optional<ClientCallStreamObserver<RpcFrame>> requests = Optional.empty();
-
-        @Override
-        public void beforeStart(ClientCallStreamObserver<RpcFrame> requests) {
-            this.requests = Optional.of(requests);
-        }
-
-        void send(RpcFrame frame) {
-            try {
-                requests.orElseThrow().onNext(frame);
-            } catch (RuntimeException failure) { // closed or cancelled meanwhile
-                fail(failure);
-            }
-            if (isBroken) {
-                fail(new RemotingException("the stream has ended"));
-            }
-        }
-
-        @Override
-        public void onNext(RpcFrame answer) {
-            onAnswer.run();
-            long id = answer.id();
-            whenDue(calls.get(id), () -> end(id, CallResult.answered(answer.message())));
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            fail(failure);
-        }
-
-        @Override
-        public void onCompleted() {
-            fail(new RemotingException("the other node has ended the stream"));
-        }
-
-        private void fail(Throwable failure) {
-            isBroken = true;
-            requests.ifPresent(observer -> observer.cancel("given up", failure));
-            calls.forEach((id, call) -> {
-                if (call.stream() == this) {
-                    end(id, CallResult.failed(new RemotingException(failure)));
-                }
-            });
         }
     }
 }

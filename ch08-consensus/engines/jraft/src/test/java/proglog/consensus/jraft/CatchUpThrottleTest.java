@@ -14,16 +14,28 @@ final class CatchUpThrottleTest {
 
     private static final long START = Long.MAX_VALUE - 1000; // the clock may have any value
     private static final int MB = 1_000_000;
-    private static final long MB_NANOS = MB * 1_000L * MB / CatchUpThrottle.BYTES_PER_SECOND;
+    private static final long RATE = 105 * MB;
+    private static final long MB_NANOS = MB * 1_000L * MB / RATE;
     private static final int COMMITTED = 100;
 
-    private final CatchUpThrottle throttle = new CatchUpThrottle(START);
+    private final CatchUpThrottle throttle = new CatchUpThrottle(RATE, START);
 
     @Test
     void hasNoLimitWithoutAppends() {
         for (int i = 0; i < 100; i++) {
             assertThat(pause(late(MB), START)).isZero();
         }
+    }
+
+    @Test
+    void aHigherRateMakesShorterPauses() {
+        CatchUpThrottle faster = new CatchUpThrottle(10 * RATE, START);
+        faster.pauseAfter(append(0), START);
+        for (long sent = 0; sent < CatchUpThrottle.BURST_BYTES; sent += MB) {
+            faster.pauseAfter(late(MB), START);
+        }
+
+        assertThat(faster.pauseAfter(late(MB), START)).isCloseTo(MB_NANOS / 10, withPercentage(1));
     }
 
     @Test

@@ -54,7 +54,10 @@ final class PeerClientTest {
         there.serve(silent());
         there.start(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
         String address = "127.0.0.1:" + there.address().getPort();
-        calls = new PeerClient(here.channel(address), new CatchUpThrottle(System.nanoTime()));
+        calls =
+                new PeerClient(
+                        here.channel(address),
+                        new CatchUpThrottle(Long.MAX_VALUE, System.nanoTime()));
         assertThat(calls.awaitConnected(Duration.ofSeconds(30))).isTrue();
     }
 

@@ -1,0 +1,60 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/// The threads for the callbacks of a Raft group. One of them sends a new entry to all followers
+/// that wait for it, where JRaft would wake a thread for each. For many threads.
+///
+/// No follower can hold that thread up, because sending never waits for the network. A follower
+/// that lags waits for no new entry: it gets its next ones from the thread that takes its answer.
+final class GroupThreads extends ThreadPoolExecutor {
+
+    private static final Set<String> REGISTERED = ConcurrentHashMap.newKeySet();
+    private static final long IDLE_SECONDS = 60;
+
+    private final ThreadPoolExecutor sender;
+
+    private GroupThreads() {
+        // A thread for each possible callback, for JRaft loses one that finds none.
+        super(
+                0,
+                JRaftOptions.QUEUE,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                named("raft-callback-"));
+        BlockingQueue<Runnable> followers = new LinkedBlockingQueue<>(); // each is in it once
+        sender =
+                new ThreadPoolExecutor(
+                        0, 1, IDLE_SECONDS, TimeUnit.SECONDS, followers, named("raft-sender-"));
+    }
+
+    /// Makes JRaft use such threads for `group`. JRaft keeps them for good; idle ones end.
+    static void register(String group) {
+        if (REGISTERED.add(group)) {
+            ThreadPoolsFactory.registerThreadPool(group, new GroupThreads());
+        }
+    }
+
+    private static ThreadFactory named(String prefix) {
+        return Thread.ofPlatform().daemon().name(prefix, 0).factory();
+    }
+
+    // The log's own tasks wake a follower's replicator, but for one that ends the log's thread.
+    @Override
+    public Future<?> submit(Runnable task) {
+        return task.getClass().getNestHost() == LogManagerImpl.class
+                ? sender.submit(task)
+                : super.submit(task);
+    }
+}

@@ -1,0 +1,42 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import java.io.IOException;
+import proglog.consensus.PeerLink;
+
+/// Carries AppendEntries requests over a link. Answers reach the listener on the link's thread.
+///
+/// The link uses a request's bytes until it has written them, and JRaft may use them again when the
+/// call has ended. So the link is closed before any of its calls fails.
+record LinkCarrier(PeerLink link, Listener listener) implements Carrier, PeerLink.Receiver {
+
+    @Override
+    public void send(RpcFrame request) {
+        link.send(request.forLink(((AppendEntriesRequest) request.message()).getGroupId()));
+        if (isBroken()) {
+            fail(new RemotingException("the link has ended"));
+        }
+    }
+
+    @Override
+    public void received(PeerLink.Frame frame) throws IOException {
+        listener.answered(RpcFrame.of(frame));
+    }
+
+    @Override
+    public void closed(Exception reason) {
+        fail(reason);
+    }
+
+    @Override
+    public boolean isBroken() {
+        return !link.isOpen();
+    }
+
+    @Override
+    public void fail(Throwable failure) {
+        link.close();
+        listener.broke(this, failure);
+    }
+}
