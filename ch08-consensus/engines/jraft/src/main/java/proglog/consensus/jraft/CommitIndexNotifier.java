@@ -1,12 +1,10 @@
 package proglog.consensus.jraft;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 
 /// Sends the commit index to followers when no further entry will carry it. For many threads.
 ///
@@ -22,94 +20,55 @@ final class CommitIndexNotifier implements AutoCloseable {
 
     private final BooleanSupplier isQuiet;
     private final Runnable send;
-    private final LongConsumer pause;
+    private final ObjLongConsumer<Runnable> timer;
     private final AtomicLong commits = new AtomicLong();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private volatile boolean isAwake; // written under lock
-    private volatile boolean isClosed; // written under lock
-
-    private CommitIndexNotifier(BooleanSupplier isQuiet, Runnable send, LongConsumer pause) {
-        this.isQuiet = isQuiet;
-        this.send = send;
-        this.pause = pause;
-    }
+    private final AtomicBoolean isWatching = new AtomicBoolean();
+    private volatile boolean isClosed; // set once, by close
 
     /// @param isQuiet whether no command is in flight
-    /// @param send sends the commit index to the followers
-    static CommitIndexNotifier start(BooleanSupplier isQuiet, Runnable send) {
-        return start(isQuiet, send, LockSupport::parkNanos);
-    }
-
-    /// @param pause waits for a number of nanoseconds
-    static CommitIndexNotifier start(BooleanSupplier isQuiet, Runnable send, LongConsumer pause) {
-        CommitIndexNotifier notifier = new CommitIndexNotifier(isQuiet, send, pause);
-        Thread.ofVirtual().name("raft-commit-index").start(notifier::run);
-        return notifier;
+    /// @param send sends the commit index to the followers, without waiting
+    /// @param timer runs a task after a number of nanoseconds
+    CommitIndexNotifier(BooleanSupplier isQuiet, Runnable send, ObjLongConsumer<Runnable> timer) {
+        this.isQuiet = isQuiet;
+        this.send = send;
+        this.timer = timer;
     }
 
     /// The commit index has grown.
     void committed() {
         commits.incrementAndGet();
-        if (!isAwake) { // an awake thread checks by itself: under load, entries cause no wake-ups
-            signal();
+        watch();
+    }
+
+    private void watch() {
+        if (isWatching.compareAndSet(false, true)) { // so under load, entries cause no wake-ups
+            lookAfter(PAUSE_NANOS);
         }
     }
 
-    private void signal() {
-        lock.lock();
-        try {
-            changed.signal();
-        } finally {
-            lock.unlock();
+    private void lookAfter(long nanos) {
+        long seen = commits.get();
+        timer.accept(() -> look(seen, nanos), nanos);
+    }
+
+    private void look(long seen, long paused) {
+        if (isClosed) {
+            return;
         }
-    }
-
-    private void run() {
-        long sent = 0;
-        while (awaitMoreThan(sent)) {
-            sent = awaitQuiet();
-            if (!isClosed) {
-                send.run();
-            }
+        if (seen != commits.get() || !isQuiet.getAsBoolean()) {
+            lookAfter(Math.min(2 * paused, MAX_PAUSE_NANOS));
+            return;
         }
-    }
-
-    // Waits until nothing was committed for a while, and no command is in flight. Returns the
-    // number of commits.
-    private long awaitQuiet() {
-        long nanos = PAUSE_NANOS;
-        long seen;
-        do {
-            seen = commits.get();
-            pause.accept(nanos);
-            nanos = Math.min(2 * nanos, MAX_PAUSE_NANOS);
-        } while (!isClosed && (seen != commits.get() || !isQuiet.getAsBoolean()));
-        return seen;
-    }
-
-    private boolean awaitMoreThan(long sent) {
-        lock.lock();
-        try {
-            isAwake = false; // before the count is read: `committed` increases it, then reads this
-            while (commits.get() == sent && !isClosed) {
-                changed.awaitUninterruptibly();
-            }
-            isAwake = true;
-            return !isClosed;
-        } finally {
-            lock.unlock();
+        send.run();
+        isWatching.set(
+                false); // before the count is read: `committed` increases it, then reads this
+        if (seen != commits.get()) {
+            watch();
         }
     }
 
     @Override
     public void close() {
-        lock.lock();
-        try {
-            isClosed = true;
-            changed.signal();
-        } finally {
-            lock.unlock();
-        }
+        isClosed = true;
     }
 }

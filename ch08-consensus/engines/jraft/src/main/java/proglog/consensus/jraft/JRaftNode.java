@@ -53,7 +53,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final PeerRpcServer server;
     private final PendingRequests pending = PendingRequests.start();
     private final CommitIndexNotifier commitNotifier =
-            CommitIndexNotifier.start(pending::isQuiet, this::sendCommitIndex);
+            new CommitIndexNotifier(pending::isQuiet, this::sendCommitIndex, SharedTimer::after);
     private final NodeDirectory nodeDirectory;
     private final LeadershipTracker leadership;
     private final JRaftErrors errors;
@@ -232,7 +232,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     }
 
     private void sendCommitIndex() {
-        ReadIndexRequests.sendCommitIndex(node);
+        // It needs the node's lock, whose holder may wait for the disk.
+        Thread.ofVirtual()
+                .name("raft-commit-index")
+                .start(() -> ReadIndexRequests.sendCommitIndex(node));
     }
 
     @Override

@@ -21,8 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -37,9 +36,8 @@ final class PeerRpcClient implements RpcClient {
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final FollowerProgress progress = new FollowerProgress();
     private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService sweeper =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("raft-rpc-timeout").factory());
+    private final Future<?> sweeper =
+            SharedTimer.every(Duration.ofMillis(SWEEP_MILLIS), this::sweep);
     private volatile Optional<PeerNetwork> network = Optional.empty(); // set once, by init
     private volatile Optional<CatchUpThrottle> throttle = Optional.empty(); // the same
     private volatile Isolation isolation = Isolation.NONE; // set once, by init
@@ -50,9 +48,6 @@ final class PeerRpcClient implements RpcClient {
         network = Optional.of(((JRaftOptions) options).network());
         throttle = Optional.of(((JRaftOptions) options).throttle());
         isolation = ((JRaftOptions) options).isolation();
-        var _ =
-                sweeper.scheduleAtFixedRate(
-                        this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
         return true;
     }
 
@@ -217,7 +212,7 @@ final class PeerRpcClient implements RpcClient {
 
     @Override
     public void shutdown() {
-        sweeper.shutdownNow();
+        sweeper.cancel(false);
         peers.values().forEach(peer -> peer.cancelAll("this node stops"));
     }
 }
