@@ -69,7 +69,7 @@ final class SharedProducer {
         if (sending.isClosed()) { // the client is closing, and its callbacks may still append
             return alone.apply(batch, deadline);
         }
-        CompletableFuture<OffsetRange> sent = sending.sendAll(batch.values(), deadline);
+        CompletableFuture<OffsetRange> sent = sending.sendAwaited(batch.values(), deadline);
         try {
             return deadline.await(sent);
         } catch (IllegalArgumentException refused) {

@@ -81,11 +81,18 @@ public final class Producer implements AutoCloseable {
     ///
     /// At least one value, at most 100,000 and 16 MiB together.
     public CompletableFuture<OffsetRange> sendAll(List<Bytes> values) {
-        return sendAll(values, Deadline.never());
+        return sendAll(PendingSend.ofAll(values), Deadline.never());
     }
 
-    /// The same, but waits for room in the buffer until `deadline` at the latest.
-    CompletableFuture<OffsetRange> sendAll(List<Bytes> values, Deadline deadline) {
+    /// The same for a thread that only waits for the result. It waits for room in the buffer until
+    /// `deadline` at the latest.
+    CompletableFuture<OffsetRange> sendAwaited(List<Bytes> values, Deadline deadline) {
+        return sendAll(PendingSend.awaited(values), deadline);
+    }
+
+    private CompletableFuture<OffsetRange> sendAll(
+            PendingSend<OffsetRange> send, Deadline deadline) {
+        List<Bytes> values = send.values();
         long bytes = values.stream().mapToLong(Bytes::length).sum();
         if (values.isEmpty()
                 || values.size() > ProducerBatch.MAX_VALUES
@@ -99,7 +106,7 @@ public final class Producer implements AutoCloseable {
                                             ProducerBatch.MAX_VALUES,
                                             MAX_VALUE_BYTES)));
         }
-        return send(PendingSend.ofAll(values), deadline);
+        return send(send, deadline);
     }
 
     private <T> CompletableFuture<T> send(PendingSend<T> send, Deadline deadline) {

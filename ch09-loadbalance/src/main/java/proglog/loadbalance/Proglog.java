@@ -72,7 +72,7 @@ public final class Proglog implements AutoCloseable {
 
     /// The same with other credentials. Returns at once; calls wait for the connection.
     public static Proglog connect(String target, ChannelCredentials credentials) {
-        return connect(target, credentials, new ClientListener() {});
+        return connect(target, credentials, SendResults.NO_LISTENER);
     }
 
     /// The same, with a listener for metrics.

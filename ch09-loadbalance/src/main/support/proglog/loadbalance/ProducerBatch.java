@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import proglog.Batch;
-import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
@@ -21,9 +20,10 @@ final class ProducerBatch {
     private final long number;
     private final long beganNanos;
     private final long expiresNanos;
-    private final List<PendingSend<?>> sends = new ArrayList<>();
+    private final PackedValues values = new PackedValues();
+    private final List<PendingSend.Result<?>> sends = new ArrayList<>();
     private ProducerSequence sequence;
-    private int count;
+    private boolean hasCallbacks;
     private long bytes;
     private boolean wasSent;
     private boolean isOutcomeUnknown;
@@ -44,7 +44,7 @@ final class ProducerBatch {
     /// these values.
     boolean hasRoom(PendingSend<?> send, int batchBytes) {
         return !wasSent
-                && count + send.values().size() <= MAX_VALUES
+                && count() + send.values().size() <= MAX_VALUES
                 && bytes + send.bytes() <= batchBytes;
     }
 
@@ -54,15 +54,16 @@ final class ProducerBatch {
     }
 
     void add(PendingSend<?> send) {
-        sends.add(send);
-        count += send.values().size();
+        sends.add(send.result());
+        send.values().forEach(values::add);
+        hasCallbacks |= send.result().hasCallbacks();
         bytes += send.bytes();
     }
 
     /// Whether it has one send, and that has this `result`.
     @SuppressWarnings("ReferenceEquality") // a send is known by its future
     boolean hasOnly(CompletableFuture<?> result) {
-        return sends.size() == 1 && sends.getFirst().result() == result;
+        return sends.size() == 1 && sends.getFirst() == result;
     }
 
     /// How much memory it takes.
@@ -72,7 +73,12 @@ final class ProducerBatch {
 
     /// How many values it holds.
     int count() {
-        return count;
+        return values.size();
+    }
+
+    /// Whether its sends may run code of the caller when they complete.
+    boolean hasCallbacks() {
+        return hasCallbacks;
     }
 
     long number() {
@@ -87,13 +93,7 @@ final class ProducerBatch {
     /// The request's content. From here on the batch counts as sent.
     Batch toBatch() {
         wasSent = true;
-        return new Batch(sends.size() == 1 ? sends.getFirst().values() : values(), sequence);
-    }
-
-    private List<Bytes> values() {
-        List<Bytes> values = new ArrayList<>(count);
-        sends.forEach(send -> values.addAll(send.values()));
-        return values;
+        return new Batch(values.toList(), sequence);
     }
 
     Duration age(long now) {
@@ -136,15 +136,15 @@ final class ProducerBatch {
         long offset = firstOffset;
         for (int i = 0; i < offsets.length; i++) {
             offsets[i] = offset;
-            offset += sends.get(i).values().size();
+            offset += sends.get(i).count();
         }
-        return new CallbackRunner.Job(
-                sends.size(), step -> sends.get(step).complete(offsets[step]));
+        return new CallbackRunner.Job(sends.size(), step -> sends.get(step).stored(offsets[step]));
     }
 
     /// Fails all sends with `failure`, a result of [#failure].
     CallbackRunner.Job completion(RuntimeException failure) {
-        return new CallbackRunner.Job(sends.size(), step -> sends.get(step).fail(failure));
+        return new CallbackRunner.Job(
+                sends.size(), step -> sends.get(step).completeExceptionally(failure));
     }
 
     /// What its sends fail with, when it was refused or has expired for `reason`.

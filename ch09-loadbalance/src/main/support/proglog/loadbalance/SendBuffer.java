@@ -57,7 +57,8 @@ final class SendBuffer {
     /// [LogUnavailableException] if there is no room before `deadline`.
     void add(PendingSend<?> send, Deadline deadline) {
         if (!hasTaken(send, send.bytes(), deadline)) {
-            send.fail(new LogUnavailableException("the producer is closed"));
+            send.result()
+                    .completeExceptionally(new LogUnavailableException("the producer is closed"));
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 
 /// The future of a send, or one that depends on it. A callback that waits for it holds up no other
 /// result. For many threads.
-final class SendFuture<T> extends CompletableFuture<T> {
+sealed class SendFuture<T> extends CompletableFuture<T> permits PendingSend.Result {
 
     @Override
     public T get() throws InterruptedException, ExecutionException {

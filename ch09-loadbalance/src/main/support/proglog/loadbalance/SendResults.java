@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import proglog.Deadline;
 import proglog.loadbalance.CallbackRunner.Job;
 
@@ -14,14 +15,20 @@ final class SendResults {
     /// How long a thread waits for callbacks that hang: they may be waiting for that very thread.
     private static final Duration CALLBACK_PATIENCE = Duration.ofSeconds(5);
 
+    /// The listener of a client that has none.
+    static final ClientListener NO_LISTENER = new ClientListener() {};
+
     private final ClientListener listener;
+    private final boolean isHeard;
     private final CallbackRunner callbacks = new CallbackRunner();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition delivered = lock.newCondition();
     private final TreeSet<Long> open = new TreeSet<>(); // numbers of batches; guarded by lock
 
+    @SuppressWarnings("ReferenceEquality") // NO_LISTENER is known by its identity
     SendResults(ClientListener listener) {
         this.listener = new FailSafeClientListener(listener);
+        this.isHeard = listener != NO_LISTENER;
     }
 
     /// There is a new batch with this `number`.
@@ -54,6 +61,12 @@ final class SendResults {
     }
 
     private void deliver(ProducerBatch batch, Runnable release, Job completion, Runnable tell) {
+        if (!isHeard && !batch.hasCallbacks()) { // no code of the caller runs: spare a wake-up
+            release.run();
+            IntStream.range(0, completion.steps()).forEach(completion.step());
+            delivered(batch.number());
+            return;
+        }
         callbacks.add(
                 Job.once(release),
                 completion,

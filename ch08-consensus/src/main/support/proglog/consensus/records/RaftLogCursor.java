@@ -32,7 +32,7 @@ final class RaftLogCursor implements LogCursor {
     public LogRecord next() throws InterruptedException {
         records.mark().awaitReadable(offset);
         BatchCommand.Values from =
-                values.filter(BatchCommand.Values::hasNext).orElseGet(this::more);
+                values.isPresent() && values.get().hasNext() ? values.get() : more();
         return new LogRecord(offset++, time, from.next());
     }
 
