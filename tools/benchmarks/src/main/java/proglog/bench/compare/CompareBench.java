@@ -85,8 +85,8 @@ public final class CompareBench implements Callable<Integer> {
             names = "--warm-up",
             paramLabel = "SECONDS",
             description =
-                    "How long each system works before anything is measured (default: 18 with"
-                            + " --quick, else 120).")
+                    "How long each system on a JVM works before anything is measured; the others"
+                            + " get a tenth (default: 18 with --quick, else 120).")
     private Optional<Integer> warmUp = Optional.empty();
 
     @Option(

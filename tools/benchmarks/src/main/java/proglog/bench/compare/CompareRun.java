@@ -121,7 +121,7 @@ record CompareRun(
 
     private void warmUp(List<ComparedSystem> contenders, ComparedLoad work)
             throws IOException, InterruptedException {
-        progress.show("warming up, for %s s each in all".formatted(warmUp.toSeconds()));
+        progress.show("warming up, for up to %s s each".formatted(warmUp.toSeconds()));
         var _ = new LoadComparison(contenders, work, scale.withRounds(1)).run();
     }
 

@@ -94,18 +94,22 @@ record ComparedLoad(
     }
 
     /// Measures nothing: the first part of a warm-up of `turn` in all. JIT compilers need minutes
-    /// of work, of each kind that is measured.
+    /// of work, of each kind that is measured; a system without one gets a tenth.
     static ComparedLoad warmUpBatches(Duration turn) {
         Supplier<byte[]> values = new FreshValues(SMALL);
         return unmeasured(
-                contender -> contender.batchedRate(values, turn.dividedBy(10).multipliedBy(3)));
+                contender -> contender.batchedRate(values, tenth(turn, contender).multipliedBy(3)));
+    }
+
+    private static Duration tenth(Duration turn, ComparedSystem contender) {
+        return turn.dividedBy(contender.hasJit() ? 10 : 100);
     }
 
     /// The rest of it: a system reads, and appends from many threads and from one.
     static ComparedLoad warmUpRest(Duration turn) {
         Supplier<byte[]> values = new FreshValues(SMALL);
-        Duration tenth = turn.dividedBy(10);
         return unmeasured(contender -> {
+            Duration tenth = tenth(turn, contender);
             var _ = contender.readRate(tenth);
             var _ = Callers.rate(CALLERS, tenth, () -> contender.append(values.get()));
             return Callers.rate(1, tenth.multipliedBy(5), () -> contender.append(values.get()));

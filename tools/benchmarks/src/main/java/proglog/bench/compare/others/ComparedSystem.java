@@ -9,6 +9,11 @@ import java.util.function.Supplier;
 /// threads may append at once; the rest is for one thread.
 public interface ComparedSystem extends AutoCloseable {
 
+    /// Whether it runs on a JVM, and so needs a long warm-up.
+    default boolean hasJit() {
+        return true;
+    }
+
     /// Its name, settings and durability.
     SystemInfo info();
 

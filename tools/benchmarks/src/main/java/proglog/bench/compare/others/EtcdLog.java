@@ -66,6 +66,11 @@ final class EtcdLog implements ComparedSystem {
     }
 
     @Override
+    public boolean hasJit() {
+        return false;
+    }
+
+    @Override
     public SystemInfo info() {
         return info;
     }

@@ -90,6 +90,11 @@ final class NatsStream implements ComparedSystem {
     }
 
     @Override
+    public boolean hasJit() {
+        return false;
+    }
+
+    @Override
     public SystemInfo info() {
         return info;
     }
