@@ -142,7 +142,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// The traffic of this node since its last start.
-    Traffic traffic(String name) {
+    public Traffic traffic(String name) {
         return Objects.requireNonNull(traffic.get(name));
     }
 

@@ -19,17 +19,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// The messages that a node sends and receives. A test can pause them, as if the node's process
 /// were stopped. For many threads.
-final class Traffic implements ClientInterceptor, ServerInterceptor {
+public final class Traffic implements ClientInterceptor, ServerInterceptor {
 
     /// A paused message, and the order in which it belongs.
     private record Held(SynchronizationContext order, Runnable message) {}
 
     private final List<Held> held = new ArrayList<>(); // guarded by this
+    private final AtomicLong linkedBytes = new AtomicLong();
     private long left = Long.MAX_VALUE; // messages until it stops; guarded by this
     private volatile BooleanSupplier isDue = () -> false; // written by the test's thread
 
@@ -56,6 +58,7 @@ final class Traffic implements ClientInterceptor, ServerInterceptor {
                 CompletableFuture<Void> turn = new CompletableFuture<>();
                 pass(in, 1, () -> turn.complete(null));
                 turn.join();
+                linkedBytes.addAndGet(frame.data().remaining());
                 receiver.received(frame);
             }
 
@@ -66,8 +69,13 @@ final class Traffic implements ClientInterceptor, ServerInterceptor {
         };
     }
 
+    /// The bytes of entries that the node has received over links.
+    public long linkedBytes() {
+        return linkedBytes.get();
+    }
+
     /// Pauses all messages after this number of further ones, in either direction.
-    synchronized void stopAfter(int messages) {
+    public synchronized void stopAfter(int messages) {
         left = messages;
     }
 
@@ -81,7 +89,7 @@ final class Traffic implements ClientInterceptor, ServerInterceptor {
     }
 
     /// Delivers the paused messages, in order.
-    void resume() {
+    public void resume() {
         List<Held> late;
         synchronized (this) {
             late = List.copyOf(held);
