@@ -1,6 +1,7 @@
 package proglog.storage;
 
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import proglog.Batch;
 import proglog.Bytes;
@@ -23,7 +24,8 @@ final class FrameEncoder {
     private Segment segment;
     private long timeMillis;
     private long synced;
-    private byte[] standardBuffer = new byte[BUFFER_BYTES]; // grows once, for large records
+    private final byte[] standardBuffer = new byte[BUFFER_BYTES];
+    private SoftReference<byte[]> large = new SoftReference<>(null); // a node may have many logs
     private byte[] buffer = standardBuffer;
     private int end; // of the frames in the buffer
     private int frame = CLOSED; // where the open frame begins in the buffer
@@ -96,6 +98,7 @@ final class FrameEncoder {
             closeFrame(0);
         }
         write(end);
+        buffer = standardBuffer;
     }
 
     /// Writes a frame without records at the end of the segment, which must be synced.
@@ -163,10 +166,15 @@ final class FrameEncoder {
         if (bytes > MAX_KEPT_BYTES) {
             return new byte[bytes];
         }
-        if (bytes > standardBuffer.length) {
-            standardBuffer = new byte[MAX_KEPT_BYTES];
+        if (bytes <= buffer.length) {
+            return buffer;
         }
-        return standardBuffer;
+        byte[] kept = large.get();
+        if (kept == null) {
+            kept = new byte[MAX_KEPT_BYTES];
+            large = new SoftReference<>(kept);
+        }
+        return kept;
     }
 
     private void write(int bytes) throws IOException {
