@@ -1,5 +1,6 @@
 package proglog.grpc;
 
+import io.grpc.HandlerRegistry;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
@@ -10,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Parses requests, and returns an [Unreadable] for one that is malformed, badly compressed, or too
 /// large when decompressed. [FailureTranslation] ends the call with its status.
@@ -38,6 +40,18 @@ record LenientMarshaller(MethodDescriptor.Marshaller<?> messages)
         var definition = ServerServiceDefinition.builder(descriptor.build());
         methods.forEach(definition::addMethod);
         return definition.build();
+    }
+
+    /// The same for methods that are looked up for each call.
+    static HandlerRegistry in(HandlerRegistry methods) {
+        return new HandlerRegistry() {
+            @Override
+            public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                    String name, @Nullable String authority) {
+                ServerMethodDefinition<?, ?> found = methods.lookupMethod(name, authority);
+                return found == null ? null : in(found);
+            }
+        };
     }
 
     // Between the marshaller and FailureTranslation stand interceptors only, and they know no

@@ -1,6 +1,7 @@
 package proglog.grpc;
 
 import io.grpc.BindableService;
+import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -23,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -84,6 +86,7 @@ public final class LogServer implements AutoCloseable {
         private final List<ServerStreamTracer.Factory> tracers = new ArrayList<>();
         private final List<ServerServiceDefinition> services = new ArrayList<>();
 
+        private Optional<HandlerRegistry> others = Optional.empty();
         private Supplier<NioServerSocketChannel> port = NioServerSocketChannel::new;
 
         private Builder() {}
@@ -158,6 +161,12 @@ public final class LogServer implements AutoCloseable {
             return this;
         }
 
+        /// Looks up in `others` the methods that no service has. They may come and go.
+        public Builder serveAlso(HandlerRegistry others) {
+            this.others = Optional.of(others);
+            return this;
+        }
+
         /// Starts the server on `address`, where port 0 means any free one.
         public LogServer start(InetSocketAddress address) throws IOException {
             TransportLog.turnOff();
@@ -171,6 +180,7 @@ public final class LogServer implements AutoCloseable {
             tracers.forEach(builder::addStreamTracerFactory);
             builder.addStreamTracerFactory(new CallMemory(memory, hasMemoryLimit));
             served(health).forEach(service -> builder.addService(LenientMarshaller.in(service)));
+            others.map(LenientMarshaller::in).ifPresent(builder::fallbackHandlerRegistry);
             // From the inside out: gRPC calls the interceptor that was added last first.
             builder.intercept(new FailureTranslation());
             interceptors.reversed().forEach(builder::intercept);

@@ -30,9 +30,10 @@ final class LinkClient implements AutoCloseable {
     private final String clusterId;
     private final UnaryOperator<Function<PeerLink, PeerLink.Receiver>> interceptor;
     private final AtomicBoolean isBusy = new AtomicBoolean(); // a link is open, or being opened
-    // These three are written by the thread that has set `isBusy`.
+    // These four are written by the thread that has set `isBusy`.
     private volatile long dueNanos = System.nanoTime();
     private volatile @Nullable AutoCloseable current;
+    private volatile @Nullable SharedLink shared;
     private int failures;
     private volatile boolean isClosed; // set once, by close
 
@@ -47,20 +48,31 @@ final class LinkClient implements AutoCloseable {
         this.clusterId = clusterId;
     }
 
-    /// Begins to open a link, unless there is one or the last attempt was a moment ago.
-    void open(Function<PeerLink, PeerLink.Receiver> receivers) {
-        if (!isClosed && System.nanoTime() - dueNanos >= 0 && isBusy.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("link-out").start(() -> run(receivers));
+    /// Gives `group` a link on the open socket. Without one it begins to connect, unless the last
+    /// attempt was a moment ago.
+    void open(String group, Function<PeerLink, PeerLink.Receiver> receivers) {
+        SharedLink now = shared;
+        if (now != null && now.isOpen()) {
+            if (!now.has(group)) {
+                now.attach(group, interceptor.apply(receivers));
+            }
+        } else if (!isClosed
+                && System.nanoTime() - dueNanos >= 0
+                && isBusy.compareAndSet(false, true)) {
+            Thread.ofPlatform().daemon().name("link-out").start(() -> run(group, receivers));
         }
     }
 
-    private void run(Function<PeerLink, PeerLink.Receiver> receivers) {
+    private void run(String group, Function<PeerLink, PeerLink.Receiver> receivers) {
         try (SocketChannel socket = watched(SocketChannel.open());
                 TlsSocket secure = watched(connect(socket))) {
             greet(secure);
             failures = 0;
             logger.info("entries go to {} over a link", address);
-            new PeerLink(secure).read(interceptor.apply(receivers));
+            SharedLink opened = new SharedLink(secure);
+            shared = opened;
+            opened.attach(group, interceptor.apply(receivers));
+            opened.read(_ -> {});
         } catch (IOException | RuntimeException failure) {
             if (++failures == FAILURES_TO_LOG && !isClosed) {
                 logger.warn("no link to {}, so entries take gRPC: {}", address, failure.toString());

@@ -33,12 +33,14 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
 
     private final String clusterId;
     private final Function<PeerLink, PeerLink.Receiver> receivers;
+    private final Groups groups;
     private final Semaphore room = new Semaphore(MAX_LINKS);
-    private final Set<PeerLink> links = ConcurrentHashMap.newKeySet();
+    private final Set<SharedLink> links = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed; // set once, by close
 
-    LinkServer(String clusterId, Function<PeerLink, PeerLink.Receiver> receivers) {
+    LinkServer(String clusterId, Function<PeerLink, PeerLink.Receiver> receivers, Groups groups) {
         this.clusterId = clusterId;
+        this.groups = groups;
         this.receivers = receivers;
     }
 
@@ -69,12 +71,13 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
     private void serve(SocketChannel socket, SSLEngine tls) {
         try (socket;
                 TlsSocket secure = TlsSocket.on(socket, tls)) {
-            PeerLink link = new PeerLink(secure);
+            SharedLink link = new SharedLink(secure);
             links.add(link);
             try {
                 if (!isClosed) {
                     secure.send(PeerLink.greeting(clusterId));
-                    link.read(receivers);
+                    link.attach(Groups.NONE, receivers);
+                    link.read(group -> prepare(link, group));
                 }
             } finally {
                 links.remove(link);
@@ -86,9 +89,17 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
         }
     }
 
+    private void prepare(SharedLink link, String group) {
+        if (!group.equals(Groups.NONE)) {
+            groups.receivers(group)
+                    .ifPresentOrElse(
+                            served -> link.attach(group, served), () -> link.detach(group));
+        }
+    }
+
     @Override
     public void close() {
         isClosed = true;
-        links.forEach(PeerLink::close);
+        links.forEach(SharedLink::close);
     }
 }

@@ -27,18 +27,19 @@ import org.slf4j.LoggerFactory;
 import proglog.grpc.HostResolverProvider;
 import proglog.security.MutualTls;
 
-/// The connection to one other node. It connects on use, and reconnects on the next use after a
-/// failure: gRPC by itself would wait for up to two minutes. For many threads.
+/// The connection below the [PeerChannel]s to one other node. It connects on use, and reconnects on
+/// the next use after a failure: gRPC by itself would wait for up to two minutes. For many threads.
 ///
 /// It logs once that the node is unreachable, and once that it is back.
-public final class PeerChannel extends Channel {
+final class PeerConnection extends Channel {
 
-    private static final Logger logger = LoggerFactory.getLogger(PeerChannel.class);
+    private static final Logger logger = LoggerFactory.getLogger(PeerConnection.class);
     private static final int MESSAGE_BYTES = 64 * 1024 * 1024;
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LONGEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MISSING_NODE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final String address;
     private final String clusterId;
@@ -48,9 +49,10 @@ public final class PeerChannel extends Channel {
     private final AtomicBoolean isMissing = new AtomicBoolean(); // and that was logged
     private final AtomicInteger failures = new AtomicInteger(); // since there was a connection
     private final AtomicLong nextRetry = new AtomicLong(System.nanoTime());
+    private volatile long heardNanos = System.nanoTime(); // of the last answer
     private volatile boolean offersLinks; // as its last answer said
 
-    private PeerChannel(
+    private PeerConnection(
             String address, String clusterId, ManagedChannel channel, LinkClient links) {
         this.address = address;
         this.clusterId = clusterId;
@@ -58,7 +60,7 @@ public final class PeerChannel extends Channel {
         this.links = links;
     }
 
-    static PeerChannel to(
+    static PeerConnection to(
             String address,
             MutualTls tls,
             String clusterId,
@@ -77,7 +79,7 @@ public final class PeerChannel extends Channel {
                         .disableRetry()
                         .intercept(outgoing)
                         .build();
-        PeerChannel peer = new PeerChannel(address, clusterId, channel, links);
+        PeerConnection peer = new PeerConnection(address, clusterId, channel, links);
         peer.watch(channel.getState(false));
         return peer;
     }
@@ -99,13 +101,12 @@ public final class PeerChannel extends Channel {
                 });
     }
 
-    /// Calls `listener` after each time it has connected. The listener must not block.
-    public void onConnected(Runnable listener) {
-        listeners.add(listener);
+    /// They run after each time it has connected.
+    List<Runnable> listeners() {
+        return listeners;
     }
 
-    /// Returns whether it is connected. If not, it tries to connect.
-    public boolean connect() {
+    boolean connect() {
         ConnectivityState state = channel.getState(true);
         if (state == ConnectivityState.TRANSIENT_FAILURE) {
             long now = System.nanoTime();
@@ -126,10 +127,7 @@ public final class PeerChannel extends Channel {
         return Math.min(FIRST_RETRY_NANOS << doublings, LONGEST_RETRY_NANOS);
     }
 
-    /// Waits until it is connected, at most for `timeout` or until an attempt has failed. Returns
-    /// whether it is connected. After an earlier failure it waits only briefly, because a candidate
-    /// holds a lock of JRaft here.
-    public boolean awaitConnected(Duration timeout) {
+    boolean awaitConnected(Duration timeout) {
         boolean isMissed = failures.get() > 0;
         long patience =
                 isMissed ? Math.min(timeout.toNanos(), MISSING_NODE_NANOS) : timeout.toNanos();
@@ -143,12 +141,9 @@ public final class PeerChannel extends Channel {
         return true;
     }
 
-    /// Opens a [PeerLink] in the background, if the node has offered links in an answer and none is
-    /// open. Once it is open, `receivers` gets it, on its thread. After a failed attempt, calls do
-    /// nothing for a while.
-    public void openLink(Function<PeerLink, PeerLink.Receiver> receivers) {
+    void openLink(String group, Function<PeerLink, PeerLink.Receiver> receivers) {
         if (offersLinks) {
-            links.open(receivers);
+            links.open(group, receivers);
         }
     }
 
@@ -156,14 +151,17 @@ public final class PeerChannel extends Channel {
         return offersLinks;
     }
 
-    /// Whether it is connected.
-    public boolean isConnected() {
+    boolean isConnected() {
         return channel.getState(false) == ConnectivityState.READY;
     }
 
-    /// Makes new calls on a new connection, because the present one brings no answers. Open calls
-    /// stay until their callers end them.
-    public void abandon() {
+    /// Whether no call has got an answer for a while.
+    boolean isSilent() {
+        return System.nanoTime() - heardNanos > SILENCE_NANOS;
+    }
+
+    void abandon() {
+        heardNanos = System.nanoTime(); // the next connection gets the same time
         missing("it does not answer");
         channel.enterIdle();
     }
@@ -197,6 +195,12 @@ public final class PeerChannel extends Channel {
             reached();
             offersLinks = LinkServer.VERSION.equals(headers.get(LinkServer.OFFER));
             super.onHeaders(headers);
+        }
+
+        @Override
+        public void onMessage(A answer) {
+            heardNanos = System.nanoTime();
+            super.onMessage(answer);
         }
 
         @Override

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /// A connection between two nodes for Raft's entries: frames over mutual TLS, without HTTP/2, which
 /// would double the processor time for a byte and for a round trip. For many threads.
@@ -20,12 +20,14 @@ import java.util.function.Function;
 ///
 /// Sending never waits, so a caller may hold a lock; it must bound the bytes that are unanswered.
 /// Each end has one thread that reads. Any failure closes the link, and the frames in flight may be
-/// lost.
+/// lost. The links of all groups between two nodes share one socket and its threads.
 public final class PeerLink implements AutoCloseable {
 
     static final int GREETING_BYTES = 128;
 
     private final TlsSocket socket;
+    private final Consumer<PeerLink> onClose;
+    private volatile boolean isClosed; // set once, by close
     private volatile Executor sending = Runnable::run; // replaced by tests, before the first frame
 
     /// A message of the Raft group `group`. Immutable as long as the bytes are.
@@ -41,12 +43,13 @@ public final class PeerLink implements AutoCloseable {
         /// Takes the next frame, whose data is overwritten afterwards. A failure closes the link.
         void received(Frame frame) throws IOException;
 
-        /// The last event.
+        /// The last event, maybe on the thread that closes.
         void closed(Exception reason);
     }
 
-    PeerLink(TlsSocket socket) {
+    PeerLink(TlsSocket socket, Consumer<PeerLink> onClose) {
         this.socket = socket;
+        this.onClose = onClose;
     }
 
     static ByteBuffer greeting(String clusterId) {
@@ -67,41 +70,23 @@ public final class PeerLink implements AutoCloseable {
 
     private void send(ByteBuffer beginning, ByteBuffer data) {
         try {
-            socket.send(beginning, data);
-        } catch (IOException _) {
-            close(); // the reading thread tells the receiver
-        }
-    }
-
-    /// Reads on this thread until the link is closed.
-    void read(Function<PeerLink, Receiver> receivers) {
-        Receiver receiver = receivers.apply(this);
-        LinkFrames frames = new LinkFrames(socket::read);
-        Exception reason = new IOException("the link's thread has failed");
-        try {
-            while (true) {
-                receiver.received(frames.next());
+            if (!isClosed) {
+                socket.send(beginning, data);
             }
-        } catch (IOException | RuntimeException failure) {
-            reason = failure;
-        } finally {
+        } catch (IOException _) {
             close();
-            receiver.closed(reason);
         }
     }
 
     /// Whether frames can be sent.
     public boolean isOpen() {
-        return socket.isOpen();
+        return !isClosed && socket.isOpen();
     }
 
     /// Ends the link at once. Closing again does nothing.
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException _) {
-            // The socket counts as closed nevertheless.
-        }
+        isClosed = true;
+        onClose.accept(this);
     }
 }

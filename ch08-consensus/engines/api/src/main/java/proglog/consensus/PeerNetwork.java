@@ -47,8 +47,12 @@ public final class PeerNetwork implements AutoCloseable {
 
     private final MutualTls tls;
     private final String clusterId;
+    private final String group;
+    private final PeerNetwork whole; // this, or that of which this is a group
+    private final Groups groups;
     private final LogServer.Builder services;
     private final List<ClientInterceptor> outgoing = new CopyOnWriteArrayList<>();
+    private final Map<String, PeerConnection> connections = new ConcurrentHashMap<>();
     private final Map<String, PeerChannel> channels = new ConcurrentHashMap<>();
     private Optional<LogServer> server = Optional.empty(); // by the thread that starts the node
     private Optional<LinkServer> links = Optional.empty(); // the same
@@ -58,16 +62,24 @@ public final class PeerNetwork implements AutoCloseable {
     private PeerNetwork(MutualTls tls, String clusterId, LogServer.Builder services) {
         this.tls = tls;
         this.clusterId = clusterId;
-        this.services = services;
+        this.group = Groups.NONE;
+        this.whole = this;
+        this.groups = new Groups();
+        this.services = services.serveAlso(groups);
+    }
+
+    private PeerNetwork(PeerNetwork whole, String group) {
+        this.tls = whole.tls;
+        this.clusterId = group;
+        this.group = group;
+        this.whole = whole;
+        this.groups = whole.groups;
+        this.services = whole.services;
     }
 
     /// Opens the network of the cluster `clusterId`, which does not listen yet.
     public static PeerNetwork open(MutualTls tls, String clusterId) {
-        if (!clusterId.matches(CLUSTER_ID)) {
-            throw new IllegalArgumentException(
-                    "cluster id '%s' is not a letter and up to 99 letters, digits, - and _"
-                            .formatted(clusterId));
-        }
+        requireId(clusterId);
         return new PeerNetwork(
                 tls,
                 clusterId,
@@ -83,6 +95,26 @@ public final class PeerNetwork implements AutoCloseable {
                         .intercept(new ClusterIdCheck(clusterId)));
     }
 
+    private static void requireId(String id) {
+        if (!id.matches(CLUSTER_ID)) {
+            throw new IllegalArgumentException(
+                    "cluster id '%s' is not a letter and up to 99 letters, digits, - and _"
+                            .formatted(id));
+        }
+    }
+
+    /// The network of a further group of nodes, with `name` as its [#clusterId]. It uses the port
+    /// and the connections of this one, and its calls reach only the group of that name. It is not
+    /// started, and may begin to serve at any time. To close it ends what it serves.
+    public PeerNetwork group(String name) {
+        requireId(name);
+        return new PeerNetwork(whole, name);
+    }
+
+    private boolean isGroup() {
+        return !group.equals(Groups.NONE);
+    }
+
     /// The id that all nodes of the cluster share.
     public String clusterId() {
         return clusterId;
@@ -90,12 +122,21 @@ public final class PeerNetwork implements AutoCloseable {
 
     /// Offers `service` to other nodes; before [#start].
     public void serve(BindableService service) {
-        services.serve(service);
+        if (isGroup()) {
+            groups.serve(group, service.bindService());
+        } else {
+            services.serve(service);
+        }
     }
 
-    /// Offers [PeerLink]s to other nodes, each with a receiver of `receivers`; before [#start].
+    /// Offers [PeerLink]s to other nodes, each with a receiver of `receivers`; before [#start]. It
+    /// also gets the frames of groups that are not served.
     public void serveLinks(Function<PeerLink, PeerLink.Receiver> receivers) {
-        LinkServer served = new LinkServer(clusterId, intercepted(receivers));
+        if (isGroup()) {
+            groups.serveLinks(group, whole.intercepted(receivers));
+            return;
+        }
+        LinkServer served = new LinkServer(clusterId, intercepted(receivers), groups);
         links = Optional.of(served);
         services.intercept(served).listenWith(() -> new PeerPort(served));
     }
@@ -127,35 +168,45 @@ public final class PeerNetwork implements AutoCloseable {
 
     /// The address where it listens, after [#start].
     public InetSocketAddress address() {
-        return server.orElseThrow(() -> new IllegalStateException("the network is not started"))
+        return whole.server
+                .orElseThrow(() -> new IllegalStateException("the network is not started"))
                 .address();
     }
 
     /// The connection to the node at `address`, host:port. [#close] closes it.
     public PeerChannel channel(String address) {
-        PeerChannel channel =
-                channels.computeIfAbsent(
+        PeerConnection connection = whole.connection(address);
+        return channels.computeIfAbsent(address, _ -> new PeerChannel(connection, group));
+    }
+
+    private PeerConnection connection(String address) {
+        PeerConnection connection =
+                connections.computeIfAbsent(
                         address,
                         to ->
-                                PeerChannel.to(
+                                PeerConnection.to(
                                         to,
                                         tls,
                                         clusterId,
                                         outgoing,
                                         new LinkClient(to, tls, clusterId, this::intercepted)));
         if (isClosed) {
-            channel.close();
+            connection.close();
         }
-        return channel;
+        return connection;
     }
 
     /// Closes all connections. Closing again does nothing.
     @Override
     public void close() {
+        if (isGroup() && !isClosed) {
+            groups.remove(group);
+            channels.values().forEach(PeerChannel::close);
+        }
         isClosed = true;
-        channels.values().forEach(PeerChannel::close);
+        connections.values().forEach(PeerConnection::close);
         links.ifPresent(LinkServer::close);
         server.ifPresent(LogServer::close);
-        channels.values().forEach(PeerChannel::awaitClosed);
+        connections.values().forEach(PeerConnection::awaitClosed);
     }
 }

@@ -249,6 +249,16 @@ final class TlsSocket implements Closeable {
         }
     }
 
+    /// Whether a sender's buffer is still in use.
+    boolean hasBacklog() {
+        lock.lock();
+        try {
+            return !backlog.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     boolean isOpen() {
         return socket.isOpen();
     }

@@ -83,7 +83,7 @@ final class PeerNetworkTest {
 
     @Test
     void retriesLessOftenAfterEachFailure() {
-        assertThat(IntStream.of(0, 1, 2, 3, 9, 1_000).mapToLong(PeerChannel::retryNanos))
+        assertThat(IntStream.of(0, 1, 2, 3, 9, 1_000).mapToLong(PeerConnection::retryNanos))
                 .containsExactly(
                         50_000_000L,
                         50_000_000L,

@@ -1,9 +1,11 @@
 package proglog.consensus.engine;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,12 +24,15 @@ public final class PendingRequests implements AutoCloseable {
     private static final long MAX_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 8, 17L << 20, 64L << 20);
     private static final long CHECK_MILLIS = 500;
+    private static final int SMALL_BYTES = 64 * 1024;
+    private static final ScheduledExecutorService WATCH =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("raft-pending").factory());
 
     private final Set<Request> requests = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong(); // of commands
-    private final ScheduledExecutorService watch =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("raft-pending").factory());
+    private final AtomicLong sharedBytes; // of these and of others
+    private volatile Optional<Future<?>> watch = Optional.empty(); // set once, by start
     private volatile boolean isClosed; // set once, by close
 
     /// A pending request. Compared by identity.
@@ -50,26 +55,57 @@ public final class PendingRequests implements AutoCloseable {
         }
     }
 
-    /// Starts the thread that ends late requests.
+    /// Requests that are not watched yet: see [#start].
+    public PendingRequests() {
+        this(new AtomicLong());
+    }
+
+    private PendingRequests(AtomicLong sharedBytes) {
+        this.sharedBytes = sharedBytes;
+    }
+
+    /// Starts to end late requests.
     public static PendingRequests start() {
-        PendingRequests pending = new PendingRequests();
-        var _ =
-                pending.watch.scheduleWithFixedDelay(
-                        pending::expire, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        return start(new AtomicLong());
+    }
+
+    /// The same, with one bound on the commands of all that count them in `sharedBytes`.
+    public static PendingRequests start(AtomicLong sharedBytes) {
+        PendingRequests pending = new PendingRequests(sharedBytes);
+        pending.watch =
+                Optional.of(
+                        WATCH.scheduleAtFixedRate(
+                                pending::expire,
+                                CHECK_MILLIS
+                                        - Math.floorMod(
+                                                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                                                CHECK_MILLIS),
+                                CHECK_MILLIS,
+                                TimeUnit.MILLISECONDS));
         return pending;
+    }
+
+    // Others that are stuck must not keep a small command out.
+    private boolean hasRoom(int length) {
+        long all = sharedBytes.get();
+        return all == 0 || all + length <= MAX_BYTES || (isQuiet() && length <= SMALL_BYTES);
+    }
+
+    private void count(int length) {
+        bytes.addAndGet(length);
+        sharedBytes.addAndGet(length);
     }
 
     /// A future for a command of `length` bytes. After the time-out its outcome is unknown. The
     /// future fails at once if there are too many commands.
     public <T> CompletableFuture<T> command(int length, long timeoutNanos) {
-        if (requests.size() >= MAX_COMMANDS
-                || (bytes.get() > 0 && bytes.get() + length > MAX_BYTES)) {
+        if (requests.size() >= MAX_COMMANDS || !hasRoom(length)) {
             return CompletableFuture.failedFuture(
                     new LogUnavailableException(
                             "overloaded: %s commands of %s bytes are in flight"
-                                    .formatted(requests.size(), bytes.get())));
+                                    .formatted(requests.size(), sharedBytes.get())));
         }
-        bytes.addAndGet(length);
+        count(length);
         CompletableFuture<T> future =
                 add(
                         timeoutNanos,
@@ -80,7 +116,7 @@ public final class PendingRequests implements AutoCloseable {
                                                 .formatted(
                                                         TimeUnit.NANOSECONDS.toMillis(
                                                                 timeoutNanos))));
-        var _ = future.whenComplete((_, _) -> bytes.addAndGet(-length));
+        var _ = future.whenComplete((_, _) -> count(-length));
         return future;
     }
 
@@ -129,7 +165,7 @@ public final class PendingRequests implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        watch.shutdownNow();
+        watch.ifPresent(task -> task.cancel(false));
         for (Request request : requests) {
             request.future.completeExceptionally(
                     new OutcomeUnknownException("closed before it was committed"));

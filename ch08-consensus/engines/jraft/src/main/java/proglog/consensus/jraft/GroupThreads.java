@@ -21,10 +21,11 @@ final class GroupThreads extends ThreadPoolExecutor {
 
     private static final Set<String> REGISTERED = ConcurrentHashMap.newKeySet();
     private static final long IDLE_SECONDS = 60;
+    private static final GroupThreads SHARED = new GroupThreads(2);
 
     private final ThreadPoolExecutor sender;
 
-    private GroupThreads() {
+    private GroupThreads(int senders) {
         // A thread for each possible callback, for JRaft loses one that finds none.
         super(
                 0,
@@ -36,13 +37,19 @@ final class GroupThreads extends ThreadPoolExecutor {
         BlockingQueue<Runnable> followers = new LinkedBlockingQueue<>(); // each is in it once
         sender =
                 new ThreadPoolExecutor(
-                        0, 1, IDLE_SECONDS, TimeUnit.SECONDS, followers, named("raft-sender-"));
+                        senders,
+                        senders,
+                        IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        followers,
+                        named("raft-sender-"));
+        sender.allowCoreThreadTimeOut(true);
     }
 
     /// Makes JRaft use such threads for `group`. JRaft keeps them for good; idle ones end.
-    static void register(String group) {
+    static void register(String group, boolean isShared) {
         if (REGISTERED.add(group)) {
-            ThreadPoolsFactory.registerThreadPool(group, new GroupThreads());
+            ThreadPoolsFactory.registerThreadPool(group, isShared ? SHARED : new GroupThreads(1));
         }
     }
 

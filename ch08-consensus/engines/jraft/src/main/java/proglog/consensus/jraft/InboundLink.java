@@ -1,6 +1,8 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.google.protobuf.Message;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,6 +13,12 @@ import proglog.consensus.PeerLink;
 /// The link's thread gives the entries to JRaft, which copies them before it returns. The thread
 /// that has synced them sends the answer.
 final class InboundLink extends InboundConnection implements PeerLink.Receiver {
+
+    private static final Message NOT_SERVED =
+            ErrorResponse.newBuilder()
+                    .setErrorCode(RaftError.ENOENT.getNumber())
+                    .setErrorMsg("this node is not in that group")
+                    .build();
 
     private final PeerLink link;
     private final String group;
@@ -32,13 +40,13 @@ final class InboundLink extends InboundConnection implements PeerLink.Receiver {
     public void received(PeerLink.Frame frame) throws IOException {
         RpcFrame request = RpcFrame.of(frame);
         if (!(request.message() instanceof AppendEntriesRequest entries)
-                || !frame.group().equals(group)
-                || !entries.getGroupId().equals(group)) {
-            throw new IOException("a link carries only entries of the group " + group);
+                || !entries.getGroupId().equals(frame.group())) {
+            throw new IOException("a link carries only entries of the group that a frame names");
         }
-        Optional<Message> refusal = server.refusal(entries);
+        Optional<Message> refusal =
+                frame.group().equals(group) ? server.refusal(entries) : Optional.of(NOT_SERVED);
         if (refusal.isPresent()) {
-            answer(new RpcFrame(request.id(), refusal.get()));
+            link.send(new RpcFrame(request.id(), refusal.get()).forLink(frame.group()));
         } else {
             appends.handleRequest(context(request.id()), entries);
         }

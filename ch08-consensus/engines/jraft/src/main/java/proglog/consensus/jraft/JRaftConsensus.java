@@ -54,11 +54,15 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     /// The engine of the node that `config` describes, in the cluster of `network`. It registers
     /// its services there.
     public static Engine engine(ConsensusConfig config, PeerNetwork network) {
+        return engine(config, network, Allowance.own(config));
+    }
+
+    static Engine engine(ConsensusConfig config, PeerNetwork network, Allowance allowance) {
         return new Engine() {
 
             @Override
             public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return JRaftConsensus.start(config, network, machine);
+                return JRaftConsensus.start(config, network, allowance, machine);
             }
 
             @Override
@@ -74,12 +78,16 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     }
 
     private static <R> JRaftConsensus<R> start(
-            ConsensusConfig config, PeerNetwork network, StateMachine<R> machine)
+            ConsensusConfig config,
+            PeerNetwork network,
+            Allowance allowance,
+            StateMachine<R> machine)
             throws IOException {
         JRaftNode raft =
                 JRaftNode.open(
                         config,
                         network,
+                        allowance,
                         command ->
                                 NodeDirectory.isNote(command)
                                         ? Measure.NOTHING
@@ -107,7 +115,8 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         JRaftStats stats = new JRaftStats(raft, snapshots);
         raft.guard(
                 new Watchdog(
-                        config.electionTimeout(), new NodeGuard(raft, stats, voters, snapshots)));
+                        config.electionTimeout().multipliedBy(allowance.isShared() ? 2 : 1),
+                        new NodeGuard(raft, stats, voters, snapshots)));
         return new JRaftConsensus<>(
                 raft,
                 voters,
@@ -148,8 +157,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     }
 
     // A snapshot releases the entries before the one before it. With frequent ones, retention
-    // seldom
-    // has to wait for Raft.
+    // seldom has to wait for Raft.
     private static long snapshotBytes(ConsensusConfig config) {
         long segmentBytes = RaftLogSettings.of(config).segmentBytes();
         return Math.min(config.snapshotBytes(), Math.max(segmentBytes, config.retainBytes() / 4));
@@ -212,6 +220,10 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     @Override
     public CompletableFuture<Void> transferLeadership(String name) {
         return voters.transfer(name);
+    }
+
+    void standForElection() {
+        EarlyElection.begin(raft);
     }
 
     @Override

@@ -51,9 +51,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final StableStore votes;
     private final SnapshotLinks snapshotLinks;
     private final PeerRpcServer server;
-    private final PendingRequests pending = PendingRequests.start();
-    private final CommitIndexNotifier commitNotifier =
-            new CommitIndexNotifier(pending::isQuiet, this::sendCommitIndex, SharedTimer::after);
+    private final boolean isShared;
+    private final PendingRequests pending;
+    private final CommitIndexNotifier commitNotifier;
     private final NodeDirectory nodeDirectory;
     private final LeadershipTracker leadership;
     private final JRaftErrors errors;
@@ -70,6 +70,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             ConsensusConfig config) {
         this.node = node;
         this.options = options;
+        this.isShared = options.allowance().isShared();
+        this.pending = PendingRequests.start(options.allowance().commandBytes());
+        this.commitNotifier =
+                new CommitIndexNotifier(
+                        pending::isQuiet, this::sendCommitIndex, SharedTimer::after);
         this.connections = new VoterConnections(network, node);
         this.log = log;
         this.votes = votes;
@@ -86,7 +91,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     /// Opens the node's files. It takes part after [#start].
     static JRaftNode open(
-            ConsensusConfig config, PeerNetwork network, Function<Bytes, Measure> measure)
+            ConsensusConfig config,
+            PeerNetwork network,
+            Allowance allowance,
+            Function<Bytes, Measure> measure)
             throws IOException {
         JRaftOptions.size();
         PeerId self = JRaftOptions.peer(config.self());
@@ -104,8 +112,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                         InstantSource.system(),
                         config.disk());
         try {
+            if (allowance.isShared()) {
+                log.cacheLittle();
+            }
             StartCheck.requireSound(config.directory(), log);
-            JRaftOptions options = JRaftOptions.of(config, network, log);
+            JRaftOptions options = JRaftOptions.of(config, network, allowance, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
             LockedNode node = new LockedNode(network.clusterId(), self);
@@ -123,7 +134,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     void start(StateMachine applier) throws IOException {
         options.setFsm(applier);
-        GroupThreads.register(node.getGroupId());
+        GroupThreads.register(node.getGroupId(), isShared);
         NodeManager.getInstance().addAddress(self().getEndpoint());
         try {
             init();
@@ -136,7 +147,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             throw e;
         }
         var _ = log.failure().thenAccept(failure::fail);
-        connections.start();
+        if (!isShared) { // the owner of shared groups calls all nodes anyway
+            connections.start();
+        }
         log.retry().onObstacle(this::yieldLeadership);
     }
 
@@ -342,10 +355,12 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         connections.close();
         log.retry().stop(); // JRaft's shutdown waits for pending writes
         node.stop(hasFailed() ? FAILED_STOP_TIMEOUT : STOP_TIMEOUT);
-        NodeManager.getInstance().removeAddress(self().getEndpoint());
+        if (!isShared) {
+            NodeManager.getInstance().removeAddress(self().getEndpoint());
+            options.getAppendEntriesExecutors().shutdownGracefully();
+        }
         server.close();
         commitNotifier.close();
-        options.getAppendEntriesExecutors().shutdownGracefully();
         pending.close();
         log.close();
     }

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.Utils;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
+import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import java.nio.file.Path;
 import java.util.List;
 import proglog.consensus.ClusterNode;
@@ -22,18 +23,25 @@ final class JRaftOptions extends NodeOptions {
 
     private static final int MIB = 1024 * 1024;
     private static final int SENDERS = 4;
+    private static final int QUIETER = 10; // see JRaftGroups
+
+    // Made on first use, and so after `size`.
+    private static final class Shared {
+        static final FixedThreadsExecutorGroup SENDERS = senders();
+    }
 
     private final PeerNetwork network;
     private final RaftLog log;
     private final CatchUpMargin catchUpMargin;
-    private final CatchUpThrottle throttle;
+    private final Allowance allowance;
     private Isolation isolation = Isolation.NONE; // set before the node starts
 
-    private JRaftOptions(PeerNetwork network, RaftLog log, ConsensusConfig config) {
+    private JRaftOptions(
+            PeerNetwork network, Allowance allowance, RaftLog log, ConsensusConfig config) {
         this.network = network;
         this.log = log;
         this.catchUpMargin = new CatchUpMargin(config.electionTimeout().toNanos());
-        this.throttle = new CatchUpThrottle(config.catchUpRate(), System.nanoTime());
+        this.allowance = allowance;
     }
 
     /// Sizes JRaft's buffers and thread pools; must be called before JRaft is used. System
@@ -66,9 +74,11 @@ final class JRaftOptions extends NodeOptions {
         return peer;
     }
 
-    static JRaftOptions of(ConsensusConfig config, PeerNetwork network, RaftLog log) {
-        int electionMillis = Math.toIntExact(config.electionTimeout().toMillis());
-        JRaftOptions options = new JRaftOptions(network, log, config);
+    static JRaftOptions of(
+            ConsensusConfig config, PeerNetwork network, Allowance allowance, RaftLog log) {
+        int configuredMillis = Math.toIntExact(config.electionTimeout().toMillis());
+        int electionMillis = configuredMillis * (allowance.isShared() ? QUIETER : 1);
+        JRaftOptions options = new JRaftOptions(network, allowance, log, config);
         // JRaft checks its leader only once in this time. With a shorter one, it reacts after the
         // configured time-out on average.
         options.setElectionTimeoutMs(electionMillis * 4 / 5);
@@ -83,17 +93,23 @@ final class JRaftOptions extends NodeOptions {
         options.setSnapshotIntervalSecs(0); // the growth of the log triggers them
         options.setApplyTaskMode(ApplyTaskMode.NonBlocking);
         options.setRpcConnectTimeoutMs(100); // a candidate connects while it holds the node's lock
-        options.setRpcDefaultTimeout(Math.max(1_000, 2 * electionMillis));
+        options.setRpcDefaultTimeout(Math.max(1_000, 2 * configuredMillis));
         options.setTimerPoolSize(2);
         shareTimers(options);
         options.setRpcProcessorThreadPoolSize(6);
-        options.setAppendEntriesExecutors(
-                DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
-                        SENDERS,
-                        "raft-append-send",
-                        Utils.MAX_APPEND_ENTRIES_TASKS_PER_THREAD,
-                        true));
+        options.setAppendEntriesExecutors(allowance.isShared() ? Shared.SENDERS : senders());
+        if (allowance.isShared()) {
+            options.setSharedTimerPool(true);
+            options.setRpcProcessorThreadPoolSize(3);
+            options.getRaftOptions().setMaxReplicatorInflightMsgs(2);
+        }
         return options;
+    }
+
+    // Their threads start when they are needed.
+    private static FixedThreadsExecutorGroup senders() {
+        return DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
+                SENDERS, "raft-append-send", Utils.MAX_APPEND_ENTRIES_TASKS_PER_THREAD, true);
     }
 
     // A timer of the node's own would wake every millisecond, even if nothing is due.
@@ -137,8 +153,8 @@ final class JRaftOptions extends NodeOptions {
         this.isolation = isolation;
     }
 
-    CatchUpThrottle throttle() {
-        return throttle;
+    Allowance allowance() {
+        return allowance;
     }
 
     CatchUpMargin catchUpMargin() {

@@ -46,7 +46,7 @@ final class PeerRpcClient implements RpcClient {
     @Override
     public boolean init(RpcOptions options) {
         network = Optional.of(((JRaftOptions) options).network());
-        throttle = Optional.of(((JRaftOptions) options).throttle());
+        throttle = Optional.of(((JRaftOptions) options).allowance().throttle());
         isolation = ((JRaftOptions) options).isolation();
         return true;
     }

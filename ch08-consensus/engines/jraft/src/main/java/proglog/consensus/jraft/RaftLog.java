@@ -151,6 +151,11 @@ final class RaftLog implements CommandLog, AutoCloseable {
         }
     }
 
+    /// Keeps few entries in memory, for a node with many logs; before the first append.
+    void cacheLittle() {
+        newest.shrink();
+    }
+
     Retention retention() {
         return retention;
     }

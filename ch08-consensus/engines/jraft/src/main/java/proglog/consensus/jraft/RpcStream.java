@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,7 +37,8 @@ final class RpcStream implements Carrier.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
     private final AtomicLong bytesInFlight = new AtomicLong();
-    private long lastId; // guarded by lock
+    // Guarded by lock. Random, for an answer to another group may come on a shared link.
+    private long lastId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
     private Optional<Carrier> stream = Optional.empty(); // guarded by lock
     private volatile Optional<Carrier> link = Optional.empty(); // written by the link's thread
 

@@ -11,17 +11,24 @@ final class TailCache {
 
     private static final int CAPACITY = 1024; // a power of two
     private static final long MAX_BYTES = 4 * 1024 * 1024;
+    private static final long FEW_BYTES = 256 * 1024;
 
     private final AtomicReferenceArray<Optional<RaftEntry>> slots =
             new AtomicReferenceArray<>(CAPACITY);
     private long first = 1; // index of the first cached entry; by the writer only, as below
     private long next = 1;
     private long bytes;
+    private boolean isSmall;
 
     TailCache() {
         for (int i = 0; i < CAPACITY; i++) {
             slots.set(i, Optional.empty());
         }
+    }
+
+    /// From now on it holds a fraction of a MiB, even if the last entry does not fit.
+    void shrink() {
+        isSmall = true;
     }
 
     /// The entry at `index`, if it is cached.
@@ -31,11 +38,16 @@ final class TailCache {
 
     /// Adds the next entry, and evicts the oldest ones if the cache is full.
     void add(RaftEntry entry) {
+        long most = isSmall ? FEW_BYTES : MAX_BYTES;
+        if (isSmall && entry.value().length() > most) {
+            clear(entry.index() + 1);
+            return;
+        }
         if (entry.index() != next) {
             clear(entry.index());
         }
         while (next > first
-                && (next - first == CAPACITY || bytes + entry.value().length() > MAX_BYTES)) {
+                && (next - first == CAPACITY || bytes + entry.value().length() > most)) {
             evict(first);
             first++;
         }

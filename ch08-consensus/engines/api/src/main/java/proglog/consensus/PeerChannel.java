@@ -1,0 +1,81 @@
+package proglog.consensus;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/// The way to one other node, for the calls of a [PeerNetwork]. It connects on use, and reconnects
+/// on the next use after a failure. The channels of all groups share one connection. For many
+/// threads.
+public final class PeerChannel extends Channel {
+
+    private final PeerConnection connection;
+    private final String group;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    PeerChannel(PeerConnection connection, String group) {
+        this.connection = connection;
+        this.group = group;
+    }
+
+    /// Calls `listener` after each time it has connected. The listener must not block.
+    public void onConnected(Runnable listener) {
+        listeners.add(listener);
+        connection.listeners().add(listener);
+    }
+
+    /// Returns whether it is connected. If not, it tries to connect.
+    public boolean connect() {
+        return connection.connect();
+    }
+
+    /// Waits until it is connected, at most for `timeout` or until an attempt has failed. Returns
+    /// whether it is connected. After an earlier failure it waits only briefly, because a candidate
+    /// holds a lock of JRaft here.
+    public boolean awaitConnected(Duration timeout) {
+        return connection.awaitConnected(timeout);
+    }
+
+    /// Opens a [PeerLink] without waiting, if the node has offered links in an answer and none is
+    /// open. Once it is open, `receivers` gets it. After a failed attempt, calls do nothing for a
+    /// while.
+    public void openLink(Function<PeerLink, PeerLink.Receiver> receivers) {
+        connection.openLink(group, receivers);
+    }
+
+    boolean offersLinks() {
+        return connection.offersLinks();
+    }
+
+    /// Whether it is connected.
+    public boolean isConnected() {
+        return connection.isConnected();
+    }
+
+    /// Makes new calls on a new connection, because the present one brings no answers. Open calls
+    /// stay until their callers end them. A group cannot give up a connection that serves others.
+    public void abandon() {
+        if (group.equals(Groups.NONE) || connection.isSilent()) {
+            connection.abandon();
+        }
+    }
+
+    @Override
+    public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+        return connection.newCall(Groups.inGroup(method, group), options);
+    }
+
+    @Override
+    public String authority() {
+        return connection.authority();
+    }
+
+    void close() {
+        connection.listeners().removeAll(listeners);
+    }
+}

@@ -1,0 +1,102 @@
+package proglog.consensus;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// One end of the socket that the [PeerLink]s of all groups share. For many threads; one reads.
+final class SharedLink {
+
+    private final TlsSocket socket;
+    private final Map<String, Attached> attached = new ConcurrentHashMap<>(); // by group
+
+    private record Attached(
+            Function<PeerLink, PeerLink.Receiver> origin,
+            PeerLink link,
+            PeerLink.Receiver receiver) {}
+
+    SharedLink(TlsSocket socket) {
+        this.socket = socket;
+    }
+
+    /// Gives `group` a link, with a receiver of `receivers`, unless it has one of those.
+    @SuppressWarnings("ReferenceEquality") // a group that is opened again has other receivers
+    void attach(String group, Function<PeerLink, PeerLink.Receiver> receivers) {
+        Attached before = attached.get(group);
+        if (before != null && before.origin() != receivers) {
+            before.link().close();
+        }
+        attached.computeIfAbsent(
+                group,
+                _ -> {
+                    PeerLink link = new PeerLink(socket, closed -> leave(group, closed));
+                    return new Attached(receivers, link, receivers.apply(link));
+                });
+    }
+
+    boolean has(String group) {
+        return attached.containsKey(group);
+    }
+
+    /// Ends the link of `group`, if it has one.
+    void detach(String group) {
+        Attached found = attached.get(group);
+        if (found != null) {
+            found.link().close();
+        }
+    }
+
+    // A group may use its bytes again once its link is closed, so none may be left to be sent.
+    private void leave(String group, PeerLink link) {
+        if (group.equals(Groups.NONE) || socket.hasBacklog()) {
+            close();
+            return;
+        }
+        Attached found = attached.get(group);
+        if (found != null && found.link().equals(link) && attached.remove(group, found)) {
+            found.receiver().closed(new IOException("the group has left the link"));
+        }
+    }
+
+    /// Reads on this thread until the socket is closed. A frame goes to the link of its group, or
+    /// else to that of the cluster's own. `arrived` hears the name of the group first.
+    void read(Consumer<String> arrived) {
+        LinkFrames frames = new LinkFrames(socket::read);
+        Exception reason = new IOException("the link's thread has failed");
+        try {
+            while (true) {
+                PeerLink.Frame frame = frames.next();
+                arrived.accept(frame.group());
+                Attached own = attached.get(frame.group());
+                Attached taker = own != null ? own : attached.get(Groups.NONE);
+                if (taker != null) {
+                    taker.receiver().received(frame);
+                }
+            }
+        } catch (IOException | RuntimeException failure) {
+            reason = failure;
+        } finally {
+            close();
+            for (String group : attached.keySet()) {
+                Attached left = attached.remove(group);
+                if (left != null) {
+                    left.receiver().closed(reason);
+                }
+            }
+        }
+    }
+
+    boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    void close() {
+        try {
+            socket.close();
+        } catch (IOException _) {
+            // The socket counts as closed nevertheless.
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package proglog.consensus.jraft;
+
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Engine;
+import proglog.consensus.PeerNetwork;
+
+/// The further Raft groups of a node, of which there may be dozens. For many threads.
+///
+/// They share threads, the memory for commands in flight, and the rate of catching up. To cost
+/// little while they are idle, they send heartbeats ten times less often, and would wait ten times
+/// as long for a dead leader. Their owner watches the other nodes once for all of them, and calls
+/// [#standForElection].
+public final class JRaftGroups {
+
+    private final Allowance allowance;
+
+    /// The groups of the node that `node` describes.
+    public JRaftGroups(ConsensusConfig node) {
+        this.allowance = Allowance.shared(node);
+    }
+
+    /// The engine of a group on a [PeerNetwork#group].
+    public Engine engine(ConsensusConfig config, PeerNetwork group) {
+        return JRaftConsensus.engine(config, group, allowance);
+    }
+
+    /// Makes this node a candidate now, unless it leads or has no vote. It skips the pre-vote, and
+    /// so deposes a leader that is alive. It waits for the disk.
+    ///
+    /// @param group what an [#engine] has started
+    public static void standForElection(Consensus<?> group) {
+        ((JRaftConsensus<?>) group).standForElection();
+    }
+}
