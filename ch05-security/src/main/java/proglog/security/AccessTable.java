@@ -66,6 +66,6 @@ final class AccessTable {
     /// The access of `method`, such as `log.v1.Log/Produce`; empty if it is not listed, and so
     /// denied to everyone.
     Optional<Access> of(String method) {
-        return Optional.ofNullable(methods.get(method));
+        return Optional.ofNullable(methods.get(method)).map(Access::inCall);
     }
 }

@@ -9,7 +9,9 @@ public enum Action {
     /// Read records and offsets.
     CONSUME("consume from"),
     /// Inspect the server: its services (reflection) and its connections (channelz).
-    INSPECT("inspect");
+    INSPECT("inspect"),
+    /// Create, configure, move and delete one of chapter 10's named logs.
+    MANAGE("manage");
 
     private final String phrase;
 

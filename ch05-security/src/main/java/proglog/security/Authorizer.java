@@ -6,8 +6,15 @@ package proglog.security;
 /// microseconds. [#generation()] is called for each message and must be very cheap.
 public interface Authorizer {
 
-    /// The only object: the whole log.
+    /// The object of the cluster and its log; until chapter 10 the only one.
     String EVERYTHING = "*";
+
+    /// How the object of a named log begins: `logs/orders`.
+    String LOGS = "logs/";
+
+    /// The object of what every client needs, such as the list of servers. It is permitted to those
+    /// who may do the action to [#EVERYTHING], or anything to any named log.
+    String ANYTHING = "(any log)";
 
     /// Whether `subject` may do `action` to `object`. Without a rule that allows it, it may not.
     boolean permits(Subject subject, String object, Action action);

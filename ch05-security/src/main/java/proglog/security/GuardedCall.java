@@ -130,7 +130,7 @@ final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     }
 
     private void audit() {
-        AuditLog.denied(this, permit.subject(), permit.access().policyNames());
+        AuditLog.denied(this, permit.subject(), permit.access());
     }
 
     private Status denial() {

@@ -29,7 +29,7 @@ final class Permit {
     @Task("5.4")
     private boolean isPermittedAt(long generation) {
         for (Action action : access.anyOf()) {
-            if (authorizer.permits(subject, Authorizer.EVERYTHING, action)) {
+            if (authorizer.permits(subject, access.object(), action)) {
                 permittedAt = generation;
                 return true;
             }
@@ -52,6 +52,6 @@ final class Permit {
     /// `nobody is not permitted to produce to *`.
     String denial() {
         return "%s is not permitted to %s %s"
-                .formatted(subject, access.phrase(), Authorizer.EVERYTHING);
+                .formatted(subject, access.phrase(), access.policyObject());
     }
 }

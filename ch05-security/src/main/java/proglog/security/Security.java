@@ -1,10 +1,12 @@
 package proglog.security;
 
+import io.grpc.Metadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import proglog.grpc.LogServer;
 
 /// Protects a server by mutual TLS and an access list. For many threads.
@@ -53,6 +55,15 @@ public final class Security implements AutoCloseable {
         return server.credentials(tls.server())
                 .intercept(new Authentication())
                 .intercept(new Authorization(rules).with(methods));
+    }
+
+    /// The same for a server with several objects. `objects` names that of a call, by its method
+    /// and its headers.
+    public LogServer.Builder guard(
+            LogServer.Builder server,
+            Map<String, List<Action>> methods,
+            BiFunction<String, Metadata, String> objects) {
+        return guard(server.intercept(new CallObjects(objects)), methods);
     }
 
     /// The server's TLS, for connections other than gRPC's.

@@ -1,10 +1,31 @@
 package proglog.security;
 
+import io.grpc.Context;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// The actions of which a caller needs one to call a method. Without any, the method is open.
-record Access(List<Action> anyOf) {
+///
+/// @param object what the call does them to
+record Access(List<Action> anyOf, String object) {
+
+    /// The object of the current call.
+    static final Context.Key<String> OBJECT =
+            Context.keyWithDefault("proglog-object", Authorizer.EVERYTHING);
+
+    Access(List<Action> anyOf) {
+        this(anyOf, Authorizer.EVERYTHING);
+    }
+
+    /// The same for the object of the current call.
+    Access inCall() {
+        return new Access(anyOf, OBJECT.get());
+    }
+
+    /// The object of the policy's line that would permit the call.
+    String policyObject() {
+        return object.equals(Authorizer.ANYTHING) ? Authorizer.EVERYTHING : LogText.of(object);
+    }
 
     boolean isOpen() {
         return anyOf.isEmpty();

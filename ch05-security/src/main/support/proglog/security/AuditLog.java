@@ -27,11 +27,21 @@ final class AuditLog {
 
     /// `call` was denied because `subject` has no right to `actions`.
     static void denied(ServerCall<?, ?> call, Subject subject, String actions) {
+        denied(call, subject, actions, Authorizer.EVERYTHING);
+    }
+
+    /// `call` was denied because `subject` lacks `access`.
+    static void denied(ServerCall<?, ?> call, Subject subject, Access access) {
+        denied(call, subject, access.policyNames(), access.policyObject());
+    }
+
+    private static void denied(
+            ServerCall<?, ?> call, Subject subject, String actions, String object) {
         logger.info(
                 "denied subject=\"{}\" action={} object={} method=\"{}\" peer={}",
                 subject,
                 actions,
-                Authorizer.EVERYTHING,
+                object,
                 method(call),
                 peer(call));
     }

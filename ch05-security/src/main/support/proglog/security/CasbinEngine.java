@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.casbin.jcasbin.main.Enforcer;
 import org.casbin.jcasbin.model.Model;
 import org.casbin.jcasbin.persist.file_adapter.FileAdapter;
@@ -18,8 +19,17 @@ final class CasbinEngine {
     private static final ReentrantLock GLOBAL_LOCK = new ReentrantLock();
 
     private final Enforcer enforcer;
+    private final List<String> logs; // one for each name or pattern in the policy
 
     private CasbinEngine(Enforcer enforcer) {
+        this.logs =
+                Stream.concat(
+                                Stream.of(Authorizer.LOGS + "*"),
+                                enforcer.getPolicy().stream().flatMap(List::stream))
+                        .filter(field -> field.startsWith(Authorizer.LOGS))
+                        .map(pattern -> pattern.replace('*', 'x'))
+                        .distinct()
+                        .toList();
         this.enforcer = enforcer;
     }
 
@@ -36,6 +46,10 @@ final class CasbinEngine {
     }
 
     boolean permits(String subject, String object, Action action) {
+        if (object.equals(Authorizer.ANYTHING)) {
+            return permits(subject, Authorizer.EVERYTHING, action)
+                    || logs.stream().anyMatch(log -> permitsSomething(subject, log));
+        }
         GLOBAL_LOCK.lock();
         try {
             return enforcer.enforce(subject, object, action.policyName());
@@ -45,7 +59,11 @@ final class CasbinEngine {
     }
 
     boolean permitsSomething(String subject) {
-        return Arrays.stream(Action.values())
-                .anyMatch(action -> permits(subject, Authorizer.EVERYTHING, action));
+        return permitsSomething(subject, Authorizer.EVERYTHING)
+                || logs.stream().anyMatch(log -> permitsSomething(subject, log));
+    }
+
+    private boolean permitsSomething(String subject, String object) {
+        return Arrays.stream(Action.values()).anyMatch(action -> permits(subject, object, action));
     }
 }
