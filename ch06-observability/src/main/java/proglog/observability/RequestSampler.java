@@ -14,7 +14,12 @@ import proglog.Task;
 final class RequestSampler implements Sampler {
 
     private static final Set<String> APPENDING =
-            Set.of("log.v1.Log/Produce", "log.v1.Log/ProduceStream");
+            Set.of(
+                    "log.v1.Log/Produce",
+                    "log.v1.Log/ProduceStream",
+                    "logs.v1.Logs/Produce",
+                    "logs.v1.Logs/ProduceStream",
+                    "logs.v1.Logs/AppendIf");
 
     private final Sampler others;
 

@@ -45,6 +45,19 @@ public final class Positions {
     /// [proglog.OutcomeUnknownException] the save may be repeated, unless another consumer uses the
     /// same name.
     public void save(String name, long offset, Deadline deadline) {
+        if (offset == PositionCommand.DELETED) {
+            throw new IllegalArgumentException("the offset %s is reserved".formatted(offset));
+        }
+        propose(name, offset, deadline);
+    }
+
+    /// Forgets the position of `name`, as [#save] stores one. A node that does not know this method
+    /// yet stores an offset past the end of any log instead.
+    public void delete(String name, Deadline deadline) {
+        propose(name, PositionCommand.DELETED, deadline);
+    }
+
+    private void propose(String name, long offset, Deadline deadline) {
         if (name.equals(SavedPositions.LOG_ID)) {
             throw new IllegalArgumentException("the name '%s' is reserved".formatted(name));
         }
@@ -68,6 +81,11 @@ public final class Positions {
     /// The latest positions of all names, as [#find] returns each. Works on every node.
     public Map<String, Long> all(Deadline deadline) {
         readConsistency.await(Consistency.LINEARIZABLE, deadline);
+        return machine.positions();
+    }
+
+    /// The positions that this node has applied, without asking any other.
+    public Map<String, Long> applied() {
         return machine.positions();
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
@@ -62,18 +63,30 @@ public final class ReplicatedNode implements AutoCloseable {
             Telemetry telemetry,
             Function<ReplicatedLog, List<? extends BindableService>> services)
             throws IOException {
+        return join(config, peers, telemetry, services, UnaryOperator.identity());
+    }
+
+    /// The same, with the engine that `around` makes of the configured one. It may be started more
+    /// than once.
+    public static ReplicatedNode join(
+            NodeConfig config,
+            MutualTls peers,
+            Telemetry telemetry,
+            Function<ReplicatedLog, List<? extends BindableService>> services,
+            UnaryOperator<Engine> around)
+            throws IOException {
         Repair repair = Repair.open(config, peers);
         Optional<String> noted = repair.notedDamage();
         if (noted.isPresent()) { // without a repair, the node may still be of use
             var _ = repair.setAside(noted.get());
         }
         try {
-            return start(config, peers, telemetry, services, repair);
+            return start(config, peers, telemetry, services, around, repair);
         } catch (CorruptLogException damage) {
             if (noted.isPresent() || !repair.setAside(String.valueOf(damage.getMessage()))) {
                 throw damage;
             }
-            return start(config, peers, telemetry, services, repair);
+            return start(config, peers, telemetry, services, around, repair);
         }
     }
 
@@ -82,12 +95,13 @@ public final class ReplicatedNode implements AutoCloseable {
             MutualTls peers,
             Telemetry telemetry,
             Function<ReplicatedLog, List<? extends BindableService>> services,
+            UnaryOperator<Engine> around,
             Repair repair)
             throws IOException {
         Parts parts = new Parts();
         try {
             boolean mayBegin = config.mayBegin() && !repair.hasSetAside();
-            return join(config, mayBegin, peers, telemetry, services, parts);
+            return join(config, mayBegin, peers, telemetry, services, around, parts);
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -102,6 +116,7 @@ public final class ReplicatedNode implements AutoCloseable {
             MutualTls peers,
             Telemetry telemetry,
             Function<ReplicatedLog, List<? extends BindableService>> services,
+            UnaryOperator<Engine> around,
             Parts parts)
             throws IOException {
         PeerNetwork network =
@@ -123,7 +138,8 @@ public final class ReplicatedNode implements AutoCloseable {
         StorageMetrics storage = StorageMetrics.in(telemetry);
         ReplicatedLog log =
                 parts.add(
-                        log(config, bootstraps, network, telemetry, storage), ReplicatedLog::close);
+                        log(config, bootstraps, network, telemetry, storage, around),
+                        ReplicatedLog::close);
         parts.add(storage.watch(log::segments), StorageMetrics.Watch::close);
         warnIfMoved(config.self(), log.consensus().nodes());
         services.apply(log).forEach(network::serve);
@@ -154,7 +170,8 @@ public final class ReplicatedNode implements AutoCloseable {
             boolean bootstraps,
             PeerNetwork network,
             Telemetry telemetry,
-            StorageMetrics disk)
+            StorageMetrics disk,
+            UnaryOperator<Engine> around)
             throws IOException {
         ConsensusConfig known = config.consensus().withDisk(disk);
         ConsensusConfig consensus =
@@ -166,7 +183,7 @@ public final class ReplicatedNode implements AutoCloseable {
                     case COURSE -> CourseConsensus.engine(consensus, network);
                 };
         return ReplicatedLog.join(
-                engine,
+                around.apply(engine),
                 network,
                 ReplicatedLogConfig.of(config.self(), consensus.directory())
                         .withTelemetry(telemetry));

@@ -1,17 +1,21 @@
 package proglog.consensus.node;
 
 import io.grpc.BindableService;
+import io.grpc.Metadata;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import proglog.consensus.AcknowledgementTrailers;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusMetrics;
+import proglog.consensus.Engine;
 import proglog.consensus.NodeConfig;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
@@ -26,6 +30,7 @@ import proglog.observability.RequestTracing;
 import proglog.observability.Telemetry;
 import proglog.observability.TelemetryConfig;
 import proglog.security.Action;
+import proglog.security.Authorizer;
 import proglog.security.MutualTls;
 import proglog.security.Security;
 import proglog.security.TlsFiles;
@@ -69,9 +74,18 @@ public final class NodeWiring {
     public ReplicatedNode join(
             NodeConfig config, Function<ReplicatedLog, List<? extends BindableService>> services)
             throws IOException {
+        return join(config, services, UnaryOperator.identity());
+    }
+
+    /// The same, with the engine that `around` makes of the configured one.
+    public ReplicatedNode join(
+            NodeConfig config,
+            Function<ReplicatedLog, List<? extends BindableService>> services,
+            UnaryOperator<Engine> around)
+            throws IOException {
         ReplicatedNode node =
                 parts.add(
-                        ReplicatedNode.join(config, peers, telemetry, services),
+                        ReplicatedNode.join(config, peers, telemetry, services, around),
                         ReplicatedNode::close);
         parts.add(LogIdentity.start(node.log()), LogIdentity::close);
         logId = node.log().positions()::logId;
@@ -88,6 +102,16 @@ public final class NodeWiring {
             List<BindableService> services,
             Map<String, List<Action>> actions)
             throws IOException {
+        return serve(bind, services, actions, (_, _) -> Authorizer.EVERYTHING);
+    }
+
+    /// The same, where `objects` names the object of a call by its method and headers.
+    public LogServer serve(
+            InetSocketAddress bind,
+            List<BindableService> services,
+            Map<String, List<Action>> actions,
+            BiFunction<String, Metadata, String> objects)
+            throws IOException {
         // Telemetry is the outermost interceptor, so it also counts rejected calls.
         LogServer.Builder observed =
                 LogServer.builder()
@@ -95,7 +119,7 @@ public final class NodeWiring {
                         .intercept(RequestTracing.in(telemetry))
                         .intercept(new RequestLogging(SLOW_REQUEST));
         LogServer.Builder guarded =
-                clients.guard(observed, actions)
+                clients.guard(observed, actions, objects)
                         .identify(logId)
                         .intercept(new AcknowledgementTrailers());
         services.forEach(guarded::serve);

@@ -25,6 +25,10 @@ public record PositionCommand(String name, long offset) {
     /// The greatest length of a name, in UTF-8.
     public static final int MAX_NAME_BYTES = 255;
 
+    /// As the offset, it deletes the position. A node of an earlier version would stop at a new
+    /// kind of command.
+    public static final long DELETED = Long.MAX_VALUE - 2;
+
     /// Its first byte, which tells it from a `BatchCommand`.
     static final byte KIND = 2;
 

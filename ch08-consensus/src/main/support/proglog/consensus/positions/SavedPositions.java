@@ -34,6 +34,9 @@ public final class SavedPositions {
             return;
         }
         byName.remove(position.name());
+        if (position.offset() == PositionCommand.DELETED) {
+            return;
+        }
         byName.put(position.name(), position.offset());
         if (byName.size() > MAX_NAMES) {
             Iterator<String> eldestFirst = byName.keySet().iterator();
