@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -73,7 +74,8 @@ public final class ConsumeOptions {
                 converter = TemplateConverter.class,
                 description = {
                     "Print this for each record: %%s its value, %%S the value's size, %%o its"
-                        + " offset, %%d its time, %%T the same in milliseconds since 1970, and \\n"
+                        + " offset, %%d its time, %%T the same in milliseconds since 1970, %%k its"
+                        + " key, %%h its headers, and \\n"
                         + " \\t \\x1f."
                 })
         private Optional<RecordTemplate> template = Optional.empty();
@@ -106,8 +108,15 @@ public final class ConsumeOptions {
 
     @ArgGroup private Layout layout = new Layout();
 
+    private Function<LogRecord, ShownRecord> shown = ShownRecord::of;
+
     /// No options: all records of the log, their values alone.
     public ConsumeOptions() {}
+
+    /// Prints what `shown` makes of each record.
+    public void showAs(Function<LogRecord, ShownRecord> shown) {
+        this.shown = shown;
+    }
 
     /// Whether a place to begin at was given.
     public boolean hasStart() {
@@ -153,7 +162,7 @@ public final class ConsumeOptions {
             for (long offset = first; offset < end && printed < count; offset++) {
                 LogRecord record = cursor.next();
                 if (!record.appendedAt().isBefore(since)) {
-                    printer.print(record);
+                    printer.print(shown.apply(record));
                     printed++;
                 }
                 if (!cursor.isReady()) {

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Supplier;
 import proglog.Bytes;
 import proglog.LogRecord;
@@ -21,31 +23,41 @@ public final class RecordJson {
 
     private RecordJson() {}
 
-    /// With the value in base64, whatever it is.
-    static Bytes encoded(LogRecord record) {
-        return Bytes.utf8(start(record, "value") + base64(record.value()) + END);
+    /// With the key, the headers' values and the value in base64, whatever they are.
+    static Bytes encoded(ShownRecord shown) {
+        return Bytes.utf8(start(shown, "value") + base64(shown.record().value()) + END);
     }
 
     /// With the value as `text`, or as `base64` if it is not text.
     public static Bytes readable(LogRecord record) {
-        Optional<String> text = text(record.value());
+        return readable(ShownRecord.of(record));
+    }
+
+    private static Bytes readable(ShownRecord shown) {
+        Bytes value = shown.record().value();
+        Optional<String> text = text(value);
         return Bytes.utf8(
                 text.isPresent()
-                        ? start(record, "text") + escaped(text.get()) + END
-                        : start(record, "base64") + base64(record.value()) + END);
+                        ? start(shown, "text") + escaped(text.get()) + END
+                        : start(shown, "base64") + base64(value) + END);
     }
 
     /// The same in pieces, each made when it is asked for: escaped, a value may be six times as
     /// large.
     public static Iterable<Bytes> readablePieces(LogRecord record) {
-        if (record.value().length() <= PIECE_BYTES) {
-            return List.of(readable(record));
+        return readablePieces(ShownRecord.of(record));
+    }
+
+    /// The same with the `key`, or `keyBase64` if it is not text, and the `headers`.
+    public static Iterable<Bytes> readablePieces(ShownRecord shown) {
+        Bytes value = shown.record().value();
+        if (value.length() <= PIECE_BYTES) {
+            return List.of(readable(shown));
         }
-        boolean isText =
-                split(record.value(), true).stream().allMatch(one -> text(one).isPresent());
+        boolean isText = split(value, true).stream().allMatch(one -> text(one).isPresent());
         List<Supplier<String>> pieces = new ArrayList<>();
-        pieces.add(() -> start(record, isText ? "text" : "base64"));
-        for (Bytes piece : split(record.value(), isText)) {
+        pieces.add(() -> start(shown, isText ? "text" : "base64"));
+        for (Bytes piece : split(value, isText)) {
             pieces.add(() -> isText ? escaped(piece.toUtf8()) : base64(piece));
         }
         pieces.add(() -> END);
@@ -71,9 +83,39 @@ public final class RecordJson {
         return at < value.length() && (value.byteAt(at) & 0xc0) == 0x80;
     }
 
-    private static String start(LogRecord record, String name) {
-        return "{\"offset\":%s,\"appendedAt\":\"%s\",\"%s\":\""
-                .formatted(record.offset(), record.appendedAt(), name);
+    private static String start(ShownRecord shown, String name) {
+        boolean isEncoded = name.equals("value");
+        StringBuilder json = new StringBuilder("{\"offset\":").append(shown.record().offset());
+        json.append(",\"appendedAt\":\"").append(shown.record().appendedAt()).append("\",");
+        shown.key()
+                .ifPresent(key ->
+                        json.append(
+                                        isEncoded
+                                                ? field("key", base64(key))
+                                                : field(key, "key", "keyBase64"))
+                                .append(','));
+        StringJoiner headers = new StringJoiner(",", "\"headers\":[", "],").setEmptyValue("");
+        for (Map.Entry<String, Bytes> header : shown.headers()) {
+            Bytes value = header.getValue();
+            headers.add(
+                    "{%s,%s}"
+                            .formatted(
+                                    field("name", escaped(header.getKey())),
+                                    isEncoded
+                                            ? field("value", base64(value))
+                                            : field(value, "text", "base64")));
+        }
+        return json.append(headers).append('"').append(name).append("\":\"").toString();
+    }
+
+    private static String field(Bytes value, String asText, String otherwise) {
+        return text(value)
+                .map(text -> field(asText, escaped(text)))
+                .orElseGet(() -> field(otherwise, base64(value)));
+    }
+
+    private static String field(String name, String escaped) {
+        return "\"%s\":\"%s\"".formatted(name, escaped);
     }
 
     private static String base64(Bytes value) {

@@ -20,7 +20,7 @@ final class RecordPrinter {
 
     /// Puts the text of a record into a printer.
     private interface Layout {
-        void print(LogRecord record, RecordPrinter printer) throws IOException;
+        void print(ShownRecord record, RecordPrinter printer) throws IOException;
     }
 
     private RecordPrinter(Layout layout, OutputStream out) {
@@ -37,18 +37,22 @@ final class RecordPrinter {
     }
 
     void print(LogRecord record) throws IOException {
+        print(ShownRecord.of(record));
+    }
+
+    void print(ShownRecord record) throws IOException {
         layout.print(record, this);
     }
 
-    private void fill(RecordTemplate template, LogRecord record) throws IOException {
-        for (Function<LogRecord, Bytes> part : template.parts()) {
+    private void fill(RecordTemplate template, ShownRecord record) throws IOException {
+        for (Function<ShownRecord, Bytes> part : template.parts()) {
             put(part.apply(record));
         }
     }
 
-    private void line(ConsumeOptions.Format format, LogRecord record) throws IOException {
+    private void line(ConsumeOptions.Format format, ShownRecord record) throws IOException {
         switch (format) {
-            case raw -> put(record.value());
+            case raw -> put(record.record().value());
             case json -> put(RecordJson.encoded(record));
             case readable -> {
                 for (Bytes piece : RecordJson.readablePieces(record)) {

@@ -4,13 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import proglog.Bytes;
-import proglog.LogRecord;
 
 /// How a record is printed, as `--format` says it. Immutable.
 ///
 /// The letters are those of kcat, and of rpk where kcat has none.
-record RecordTemplate(List<Function<LogRecord, Bytes>> parts) {
+record RecordTemplate(List<Function<ShownRecord, Bytes>> parts) {
 
     RecordTemplate {
         parts = List.copyOf(parts);
@@ -18,7 +18,7 @@ record RecordTemplate(List<Function<LogRecord, Bytes>> parts) {
 
     /// Reads a template such as `%o %s\n`.
     static RecordTemplate parse(String text) {
-        List<Function<LogRecord, Bytes>> parts = new ArrayList<>();
+        List<Function<ShownRecord, Bytes>> parts = new ArrayList<>();
         int at = 0;
         while (at < text.length()) {
             int next = text.indexOf('%', at);
@@ -36,19 +36,28 @@ record RecordTemplate(List<Function<LogRecord, Bytes>> parts) {
         return new RecordTemplate(parts);
     }
 
-    private static Function<LogRecord, Bytes> field(char letter, String text) {
+    private static Function<ShownRecord, Bytes> field(char letter, String text) {
         return switch (letter) {
-            case 's', 'v' -> LogRecord::value;
-            case 'S', 'V' -> record -> ascii(record.value().length());
-            case 'o' -> record -> ascii(record.offset());
-            case 'T' -> record -> ascii(record.appendedAt().toEpochMilli());
-            case 'd' -> record -> ascii(record.appendedAt());
+            case 's', 'v' -> shown -> shown.record().value();
+            case 'S', 'V' -> shown -> ascii(shown.record().value().length());
+            case 'o' -> shown -> ascii(shown.record().offset());
+            case 'T' -> shown -> ascii(shown.record().appendedAt().toEpochMilli());
+            case 'd' -> shown -> ascii(shown.record().appendedAt());
+            case 'k' -> shown -> shown.key().orElse(Bytes.EMPTY);
+            case 'h' -> RecordTemplate::headers;
             case '%' -> _ -> ascii('%');
             default ->
                     throw new IllegalArgumentException(
-                            "'%s' has a %% that begins none of %%s %%S %%o %%T %%d %%%%"
+                            "'%s' has a %% that begins none of %%s %%S %%o %%T %%d %%k %%h %%%%"
                                     .formatted(text));
         };
+    }
+
+    private static Bytes headers(ShownRecord shown) {
+        return Bytes.utf8(
+                shown.headers().stream()
+                        .map(header -> header.getKey() + "=" + header.getValue().toUtf8())
+                        .collect(Collectors.joining(",")));
     }
 
     private static Bytes ascii(Object value) {

@@ -1,0 +1,22 @@
+package proglog.grpc;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import proglog.Bytes;
+import proglog.LogRecord;
+
+/// A record as it is printed. Only those of chapter 10's named logs have keys and headers.
+/// Immutable.
+///
+/// @param record its offset, time and value
+/// @param key its key, if it has one
+/// @param headers their names and values, in order
+public record ShownRecord(
+        LogRecord record, Optional<Bytes> key, List<Map.Entry<String, Bytes>> headers) {
+
+    /// `record`, without a key and headers.
+    public static ShownRecord of(LogRecord record) {
+        return new ShownRecord(record, Optional.empty(), List.of());
+    }
+}
