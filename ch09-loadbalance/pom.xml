@@ -134,6 +134,11 @@
             <goals>
               <goal>generate</goal>
             </goals>
+            <configuration>
+              <importPaths>
+                <importPath>${project.basedir}/../ch04-grpc/src/main/proto</importPath>
+              </importPaths>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -41,6 +41,7 @@ public final class Proglog implements AutoCloseable {
     private final Attempts attempts;
     private final CommitLog log;
     private final PositionsClient positions;
+    private final Logs logs;
     private final SeenOffsets seen = new SeenOffsets();
     private final Set<Producer> producers = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosing; // only ever becomes true
@@ -61,6 +62,11 @@ public final class Proglog implements AutoCloseable {
                         this::producer,
                         System::nanoTime);
         this.positions = new PositionsClient(channel, attempts);
+        this.logs =
+                new Logs(
+                        channel,
+                        new LogCalls(attempts, random),
+                        named -> new Proglog(named, random, listener));
     }
 
     /// Connects to the cluster at `target`, such as `proglog:///host:port,host:port`; one reachable
@@ -94,9 +100,20 @@ public final class Proglog implements AutoCloseable {
         return channel;
     }
 
-    /// The cluster's log. Failed calls are repeated for 30 seconds, or until their deadline.
+    /// The cluster's default log. Failed calls are repeated for 30 seconds, or until their
+    /// deadline.
     public CommitLog log() {
         return log;
+    }
+
+    /// The log called `name`. Throws an `IllegalArgumentException` if the cluster has none.
+    public NamedLog log(String name) {
+        return logs.open(name);
+    }
+
+    /// Creates and deletes named logs.
+    public Logs logs() {
+        return logs;
     }
 
     /// A producer with the default settings; the caller closes it.
@@ -142,6 +159,7 @@ public final class Proglog implements AutoCloseable {
     public void close() {
         isClosing = true;
         producers.forEach(Producer::close);
+        logs.close();
         log.close();
         channel.shutdownNow();
         try {

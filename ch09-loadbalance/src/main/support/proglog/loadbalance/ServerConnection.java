@@ -79,6 +79,10 @@ final class ServerConnection {
         return subchannel;
     }
 
+    String address() {
+        return Roles.address(server);
+    }
+
     ConnectivityState state() {
         return state;
     }

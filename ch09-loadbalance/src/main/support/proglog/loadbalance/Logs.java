@@ -1,0 +1,170 @@
+package proglog.loadbalance;
+
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import proglog.OutcomeUnknownException;
+import proglog.grpc.LogReplacedException;
+import proglog.logs.v1.ConfigureLogRequest;
+import proglog.logs.v1.CreateLogRequest;
+import proglog.logs.v1.DeleteLogRequest;
+import proglog.logs.v1.DeletePositionRequest;
+import proglog.logs.v1.DescribeLogRequest;
+import proglog.logs.v1.ListLogsRequest;
+import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.LogsGrpc;
+import proglog.logs.v1.MoveLogRequest;
+import proglog.logs.v1.RecoverLogRequest;
+import proglog.logs.v1.Retention;
+import proglog.v1.GetServersRequest;
+import proglog.v1.Server;
+
+/// Creates, describes, changes and deletes the named logs of a cluster. For many threads.
+///
+/// Failed calls are repeated for 30 seconds. An `IllegalArgumentException` says that there is no
+/// such log, or one already; an `IllegalStateException` says why the cluster cannot do it.
+public final class Logs {
+
+    private final ManagedChannel channel;
+    private final LogCalls calls;
+    private final Function<NamedChannel, Proglog> clients;
+    private final Map<Long, NamedLog> opened = new ConcurrentHashMap<>(); // by id
+
+    Logs(ManagedChannel channel, LogCalls calls, Function<NamedChannel, Proglog> clients) {
+        this.channel = channel;
+        this.calls = calls;
+        this.clients = clients;
+    }
+
+    /// Creates a log with the retention of the servers' settings. Returns when it takes appends.
+    public NamedLog create(String name) {
+        return create(name, Retention.getDefaultInstance());
+    }
+
+    /// The same with this retention.
+    public NamedLog create(String name, Retention retention) {
+        var request =
+                CreateLogRequest.newBuilder()
+                        .setRetention(retention)
+                        .setRequestId(calls.newRequestId())
+                        .build();
+        return open(calls.change(to(name, 0), LogsGrpc.getCreateLogMethod(), () -> request));
+    }
+
+    /// The log `name`, which is created if there is none.
+    public NamedLog createIfAbsent(String name) {
+        try {
+            return create(name);
+        } catch (IllegalArgumentException refused) {
+            if (Status.fromThrowable(refused).getCode() != Status.Code.ALREADY_EXISTS) {
+                throw refused;
+            }
+            return open(name);
+        }
+    }
+
+    NamedLog open(String name) {
+        return open(describe(name));
+    }
+
+    private NamedLog open(LogInfo log) {
+        List<Server> servers =
+                calls.read(
+                                to(log.getName(), log.getId()),
+                                LogsGrpc.getGetServersMethod(),
+                                GetServersRequest.getDefaultInstance())
+                        .getServersList();
+        return opened.computeIfAbsent(
+                log.getId(),
+                id ->
+                        new NamedLog(
+                                new LogPlaces(channel, log.getName(), id, servers),
+                                calls,
+                                clients));
+    }
+
+    /// The logs on which this client has any right.
+    public ListLogsResponse list() {
+        return calls.read(
+                channel, LogsGrpc.getListLogsMethod(), ListLogsRequest.getDefaultInstance());
+    }
+
+    /// The state of the log `name`.
+    public LogInfo describe(String name) {
+        return calls.read(
+                to(name, 0),
+                LogsGrpc.getDescribeLogMethod(),
+                DescribeLogRequest.getDefaultInstance());
+    }
+
+    /// Changes what is set in `retention`. Appends to the log pause for an election.
+    public LogInfo configure(String name, Retention retention) {
+        var request = ConfigureLogRequest.newBuilder().setRetention(retention).build();
+        return calls.change(to(name, 0), LogsGrpc.getConfigureLogMethod(), () -> request);
+    }
+
+    /// Deletes the log with its records and positions.
+    public void delete(String name) {
+        long id = describe(name).getId(); // so that a repetition spares a later log of the name
+        try {
+            var unused =
+                    calls.change(
+                            to(name, id),
+                            LogsGrpc.getDeleteLogMethod(),
+                            DeleteLogRequest::getDefaultInstance);
+        } catch (LogReplacedException | OutcomeUnknownException gone) {
+            if (!isDeleted(gone)) {
+                throw gone;
+            }
+        }
+        Optional.ofNullable(opened.remove(id)).ifPresent(NamedLog::close);
+    }
+
+    // The answer to a repetition, which may come after an attempt in doubt.
+    private static boolean isDeleted(Throwable failure) {
+        Throwable last = failure instanceof OutcomeUnknownException ? failure.getCause() : failure;
+        return last instanceof LogReplacedException
+                && String.valueOf(last.getMessage()).endsWith("was deleted");
+    }
+
+    /// Begins to move the copy on the node `from`, if there is one, to the node `to`, or to one
+    /// with the fewest copies. [#describe] shows when no copy joins or leaves any more.
+    public LogInfo move(String name, String from, Optional<String> to) {
+        var request = MoveLogRequest.newBuilder().setFrom(from).setTo(to.orElse("")).build();
+        return calls.change(to(name, 0), LogsGrpc.getMoveLogMethod(), () -> request);
+    }
+
+    /// Lets a log that has lost all copies but one go on with that one. Acknowledged records that
+    /// it lacks are lost.
+    public LogInfo recover(String name) {
+        return calls.change(
+                to(name, 0), LogsGrpc.getRecoverLogMethod(), RecoverLogRequest::getDefaultInstance);
+    }
+
+    /// Forgets the position of `consumer` in the log `name`, or in the default log.
+    public void deletePosition(Optional<String> name, String consumer) {
+        var request = DeletePositionRequest.newBuilder().setName(consumer).build();
+        var unused =
+                calls.change(
+                        name.map(log -> to(log, 0)).orElse(channel),
+                        LogsGrpc.getDeletePositionMethod(),
+                        () -> request);
+    }
+
+    private Channel to(String name, long id) {
+        return ClientInterceptors.intercept(
+                channel, MetadataUtils.newAttachHeadersInterceptor(LogCalls.naming(name, id)));
+    }
+
+    void close() {
+        opened.values().forEach(NamedLog::close);
+    }
+}

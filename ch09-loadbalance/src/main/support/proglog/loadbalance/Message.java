@@ -1,0 +1,121 @@
+package proglog.loadbalance;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import proglog.Bytes;
+import proglog.logs.v1.Envelope;
+import proglog.logs.v1.Header;
+
+/// What a record of a [NamedLog] holds. Immutable.
+///
+/// @param key says what the record is about, such as the number of an order
+/// @param headers their names and values, in order; a name may repeat
+/// @param value may be empty
+public record Message(Optional<Bytes> key, List<Map.Entry<String, Bytes>> headers, Bytes value) {
+
+    private static final int VALUE = tag(Envelope.VALUE_FIELD_NUMBER);
+    private static final int KEY = tag(Envelope.KEY_FIELD_NUMBER);
+    private static final int HEADER = tag(Envelope.HEADERS_FIELD_NUMBER);
+
+    /// Copies the headers.
+    public Message {
+        headers = List.copyOf(headers);
+    }
+
+    /// A message without a key and headers.
+    public static Message of(Bytes value) {
+        return new Message(Optional.empty(), List.of(), value);
+    }
+
+    /// The same with a text, in UTF-8.
+    public static Message of(String value) {
+        return of(Bytes.utf8(value));
+    }
+
+    /// This message with a key.
+    public Message withKey(Bytes key) {
+        return new Message(Optional.of(key), headers, value);
+    }
+
+    /// The same with a text, in UTF-8.
+    public Message withKey(String key) {
+        return withKey(Bytes.utf8(key));
+    }
+
+    /// This message with one more header.
+    public Message withHeader(String name, Bytes headerValue) {
+        List<Map.Entry<String, Bytes>> more = new ArrayList<>(headers);
+        more.add(Map.entry(name, headerValue));
+        return new Message(key, more, value);
+    }
+
+    /// The same with a text, in UTF-8.
+    public Message withHeader(String name, String headerValue) {
+        return withHeader(name, Bytes.utf8(headerValue));
+    }
+
+    /// The value of the last header called `name`.
+    public Optional<Bytes> header(String name) {
+        return headers.reversed().stream()
+                .filter(header -> header.getKey().equals(name))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /// This message as a serialized `logs.v1.Envelope`.
+    public Bytes toEnvelope() {
+        Envelope.Builder builder =
+                Envelope.newBuilder().setValue(value.shareWith(UnsafeByteOperations::unsafeWrap));
+        key.ifPresent(bytes -> builder.setKey(bytes.shareWith(UnsafeByteOperations::unsafeWrap)));
+        for (Map.Entry<String, Bytes> header : headers) {
+            builder.addHeadersBuilder()
+                    .setName(header.getKey())
+                    .setValue(header.getValue().shareWith(UnsafeByteOperations::unsafeWrap));
+        }
+        return Bytes.wrap(builder.build().toByteArray());
+    }
+
+    /// Reads a serialized `logs.v1.Envelope`, or throws an `IllegalArgumentException`. The key and
+    /// the value share its array, which the generated parser could not give back without a copy.
+    public static Message ofEnvelope(Bytes envelope) {
+        CodedInputStream in = envelope.shareWith(CodedInputStream::newInstance);
+        Optional<Bytes> key = Optional.empty();
+        List<Map.Entry<String, Bytes>> headers = new ArrayList<>();
+        Bytes value = Bytes.EMPTY;
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                if (tag == VALUE) {
+                    value = field(in, envelope);
+                } else if (tag == KEY) {
+                    key = Optional.of(field(in, envelope));
+                } else if (tag == HEADER) {
+                    Header header = Header.parseFrom(field(in, envelope).asByteBuffer());
+                    headers.add(
+                            Map.entry(
+                                    header.getName(), Bytes.wrap(header.getValue().toByteArray())));
+                } else if (!in.skipField(tag)) {
+                    throw new IOException("it ends a group that has not begun");
+                }
+            }
+        } catch (IOException malformed) {
+            throw new IllegalArgumentException("a value is no envelope: " + malformed.getMessage());
+        }
+        return new Message(key, headers, value);
+    }
+
+    private static Bytes field(CodedInputStream in, Bytes envelope) throws IOException {
+        int length = in.readRawVarint32();
+        in.skipRawBytes(length);
+        return envelope.slice(in.getTotalBytesRead() - length, length);
+    }
+
+    private static int tag(int field) {
+        return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    }
+}

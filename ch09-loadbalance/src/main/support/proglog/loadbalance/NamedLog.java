@@ -1,0 +1,145 @@
+package proglog.loadbalance;
+
+import com.google.protobuf.UnsafeByteOperations;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import proglog.Consistency;
+import proglog.Deadline;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.OutcomeUnknownException;
+import proglog.logs.v1.AppendIfRequest;
+import proglog.logs.v1.AppendIfResponse;
+import proglog.logs.v1.LogsGrpc;
+
+/// A log of a cluster that has a name, and whose records have keys and headers. It keeps every
+/// promise of the default log, and ends with its [Proglog]. For many threads.
+///
+/// Once the log is deleted, its calls fail with a [proglog.grpc.LogReplacedException], also if the
+/// name is in use again.
+///
+/// ```java
+/// NamedLog orders = proglog.log("orders");
+/// orders.append(Message.of("2 pencils").withKey("4711"));
+/// try (var billing = orders.consumer("billing")) {
+///     bill(billing.next().message());
+///     billing.save();
+/// }
+/// ```
+public final class NamedLog {
+
+    private static final long PAST_END = Long.MAX_VALUE - 1;
+
+    private final LogPlaces places;
+    private final LogCalls calls;
+    private final Proglog envelopes;
+    private final Proglog values;
+
+    /// @param clients makes a client of the log behind a channel
+    NamedLog(LogPlaces places, LogCalls calls, Function<NamedChannel, Proglog> clients) {
+        this.places = places;
+        this.calls = calls;
+        this.envelopes = clients.apply(new NamedChannel(places, true));
+        this.values = clients.apply(new NamedChannel(places, false));
+    }
+
+    /// Its name.
+    public String name() {
+        return places.name();
+    }
+
+    long id() {
+        return places.id();
+    }
+
+    /// Appends `message` and returns its offset.
+    public long append(Message message) {
+        return envelopes.log().append(message.toEnvelope());
+    }
+
+    /// Appends `messages` at consecutive offsets, all or none.
+    public OffsetRange append(List<Message> messages) {
+        return envelopes.log().append(messages.stream().map(Message::toEnvelope).toList());
+    }
+
+    /// Appends `messages` at the offsets from `end` on, or throws an [UnexpectedEndException] if
+    /// the log ends elsewhere. Of all calls with one `end`, at most one succeeds.
+    ///
+    /// After an [OutcomeUnknownException] it is safe to call it again: if the first call has
+    /// appended, the second one is refused.
+    public OffsetRange appendIfEndsAt(long end, List<Message> messages) {
+        var request = AppendIfRequest.newBuilder().setEnd(end).setRequestId(calls.newRequestId());
+        for (Message message : messages) {
+            request.addValues(message.toEnvelope().shareWith(UnsafeByteOperations::unsafeWrap));
+        }
+        AtomicInteger attempts = new AtomicInteger();
+        AppendIfResponse answer =
+                calls.change(
+                        envelopes.channel(),
+                        LogsGrpc.getAppendIfMethod(),
+                        () -> {
+                            attempts.incrementAndGet();
+                            return request.build();
+                        });
+        if (answer.getIsAppended()) {
+            return new OffsetRange(end, answer.getEnd());
+        }
+        if (attempts.get() > 1 && end < answer.getFirst()) {
+            throw new OutcomeUnknownException(
+                    "an answer was lost, and retention has deleted offset %s since".formatted(end));
+        }
+        throw new UnexpectedEndException(name(), end, answer.getEnd());
+    }
+
+    /// Reads the record at `offset`, also if another client has only just appended it.
+    public StoredMessage read(long offset) {
+        return StoredMessage.of(
+                envelopes.log().read(offset, Consistency.LINEARIZABLE, Deadline.never()));
+    }
+
+    /// The offsets that can be read, with every record that was acknowledged before this call.
+    public OffsetRange offsets() {
+        try {
+            throw new IllegalStateException("a log has the record " + read(PAST_END));
+        } catch (OffsetOutOfRangeException there) {
+            return there.range();
+        }
+    }
+
+    /// A producer with the default settings; the caller closes it.
+    public MessageProducer producer() {
+        return producer(ProducerConfig.defaults());
+    }
+
+    /// A producer; the caller closes it.
+    public MessageProducer producer(ProducerConfig config) {
+        return new MessageProducer(envelopes.producer(config));
+    }
+
+    /// A consumer that starts at `offset`; the caller closes it.
+    public MessageConsumer consumer(long offset) {
+        return new MessageConsumer(envelopes.consumer(offset));
+    }
+
+    /// A consumer that starts where this name saved its position last, or at the first record; the
+    /// caller closes it.
+    public MessageConsumer consumer(String name) {
+        return new MessageConsumer(envelopes.consumer(name));
+    }
+
+    /// This log for code that was written for the default one: records are their values alone.
+    public Proglog values() {
+        return values;
+    }
+
+    /// The same, but each value is a [Message#toEnvelope].
+    public Proglog envelopes() {
+        return envelopes;
+    }
+
+    void close() {
+        envelopes.close();
+        values.close();
+    }
+}
