@@ -45,6 +45,7 @@
     <module>ch08-consensus/engines/atomix</module>
     <module>ch08-consensus</module>
     <module>ch09-loadbalance</module>
+    <module>ch10-deploy/logs</module>
     <module>ch10-deploy</module>
     <module>ch09-loadbalance/client</module>
     <module>tools</module>
@@ -259,6 +260,11 @@
       <dependency>
         <groupId>dev.proglog</groupId>
         <artifactId>ch09-loadbalance</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch10-logs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -83,6 +83,11 @@
         <artifactId>ch10-deploy</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>ch10-logs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

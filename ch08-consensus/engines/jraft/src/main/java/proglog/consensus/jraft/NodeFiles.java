@@ -160,18 +160,21 @@ public record NodeFiles(Path directory) {
             opened.requireWhole(state.index(), state.term(), state.nextOffset());
             opened.truncateSuffix(state.index() + 1);
             Held held = becomeOnlyVoter(opened, config.self());
-            for (Bytes command : commands) {
-                long index = opened.nextIndex();
-                opened.append(
-                        List.of(
-                                new NewEntry(
-                                        index,
-                                        held.term(),
-                                        EntryKind.DATA,
-                                        command.asByteBuffer())));
-            }
+            append(opened, held.term(), commands);
             new DirectoryOwner(clusterId, config.self().name()).write(directory);
             return held;
+        }
+    }
+
+    private static void append(RaftLog log, long term, List<Bytes> commands) {
+        for (Bytes command : commands) {
+            log.append(
+                    List.of(
+                            new NewEntry(
+                                    log.nextIndex(),
+                                    term,
+                                    EntryKind.DATA,
+                                    command.asByteBuffer())));
         }
     }
 
@@ -179,6 +182,12 @@ public record NodeFiles(Path directory) {
     /// The new cluster has this node's records; all others are lost. It needs another id, so that
     /// it rejects the remaining nodes of the former cluster.
     public Held recover(ConsensusConfig config, String clusterId) throws IOException {
+        return recover(config, clusterId, List.of());
+    }
+
+    /// The same; the new cluster begins by applying `commands`, which hold no records.
+    public Held recover(ConsensusConfig config, String clusterId, List<Bytes> commands)
+            throws IOException {
         DirectoryOwner note = DirectoryOwner.read(directory);
         if (!note.nodeName().equals(config.self().name())) {
             throw new IOException(
@@ -195,6 +204,7 @@ public record NodeFiles(Path directory) {
                 throw new IOException("%s holds no entries to recover".formatted(directory));
             }
             Held held = becomeOnlyVoter(log, config.self());
+            append(log, held.term(), commands);
             new DirectoryOwner(clusterId, config.self().name()).write(directory);
             return held;
         }

@@ -1,0 +1,122 @@
+package proglog.named;
+
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.Leadership;
+import proglog.consensus.PeerNetwork;
+import proglog.grpc.Failures;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.Change;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodesGrpc;
+
+/// Reads and changes the [Catalogue] from any node. For many threads.
+///
+/// @param cluster the consensus of the default log
+/// @param network the group on which nodes serve `named.v1.Nodes`
+record CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
+
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /// The catalogue with every change that was committed before this call.
+    CatalogueState current(Deadline deadline) {
+        try {
+            deadline.atMost(PATIENCE).await(cluster.barrier());
+            return catalogue.state();
+        } catch (OutcomeUnknownException _) {
+            throw new LogUnavailableException("no majority of the nodes says which logs there are");
+        }
+    }
+
+    /// Changes the log `name` until `wanted` leaves it as it is, and returns it then.
+    ///
+    /// @param wanted what the log should be in a catalogue; empty: deleted. It may throw
+    Optional<LogState> edit(
+            String name, Function<CatalogueState, Optional<LogState>> wanted, Deadline asked) {
+        Deadline deadline = asked.atMost(PATIENCE);
+        boolean mayHaveChanged = false;
+        while (true) {
+            try {
+                CatalogueState all = current(deadline);
+                Optional<LogState> before = Optional.ofNullable(all.getLogsMap().get(name));
+                Optional<LogState> after = wanted.apply(all);
+                if (after.equals(before)) {
+                    return before;
+                }
+                mayHaveChanged = true;
+                send(change(all, before, after), deadline);
+            } catch (CommitLogException failure) {
+                if (!deadline.pause(PAUSE)) {
+                    throw mayHaveChanged
+                            ? new OutcomeUnknownException(
+                                    "the change of '%s' was not confirmed".formatted(name))
+                            : failure;
+                }
+            }
+        }
+    }
+
+    /// Applies `change` to `log`, unless that is deleted or has begun anew.
+    void edit(LogState log, UnaryOperator<LogState> change) {
+        var _ =
+                edit(
+                        log.getName(),
+                        all ->
+                                Optional.ofNullable(all.getLogsMap().get(log.getName()))
+                                        .map(now ->
+                                                Copies.group(now).equals(Copies.group(log))
+                                                        ? change.apply(now)
+                                                        : now),
+                        Deadline.never());
+    }
+
+    private static Change change(
+            CatalogueState all, Optional<LogState> before, Optional<LogState> after) {
+        if (after.isEmpty()) {
+            return Change.newBuilder().setDelete(before.orElseThrow()).build();
+        }
+        Change.Builder put = Change.newBuilder().setPut(after.get());
+        boolean addsCopy =
+                after.get().getCopiesCount() > before.map(LogState::getCopiesCount).orElse(0);
+        return (addsCopy ? put.setPlacement(all.getPlacement()) : put).build();
+    }
+
+    private void send(Change change, Deadline deadline) {
+        Leadership now = cluster.leadership();
+        if (now.isSelf()) {
+            propose(change, deadline);
+            return;
+        }
+        ClusterNode leader =
+                now.leader().orElseThrow(() -> new LogUnavailableException("no node leads"));
+        try {
+            var _ =
+                    NodesGrpc.newBlockingStub(network.channel(leader.raftAddress()))
+                            .withDeadlineAfter(
+                                    deadline.atMost(Duration.ofSeconds(2)).remainingNanos(),
+                                    TimeUnit.NANOSECONDS)
+                            .propose(change);
+        } catch (StatusRuntimeException failure) {
+            throw Failures.of(failure);
+        }
+    }
+
+    /// Replicates `change`, if this node leads.
+    void propose(Change change, Deadline deadline) {
+        var _ =
+                deadline.await(
+                        cluster.propose(cluster.leadership().term(), Catalogue.command(change)));
+    }
+}

@@ -1,0 +1,229 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CorruptLogException;
+import proglog.Deadline;
+import proglog.consensus.engine.DirectoryOwner;
+import proglog.consensus.jraft.NodeFiles;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
+/// Makes this node's files of one log match the catalogue: it claims, opens, closes and deletes
+/// them. For many threads.
+///
+/// The [Keeper] only asks what is due. Each step waits for the disk or for other nodes, and runs on
+/// a thread of its own, one at a time.
+final class Copy {
+
+    private static final Logger logger = LoggerFactory.getLogger(Copy.class);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
+
+    private final Node node;
+    private final long id;
+    private final CopyFiles files;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+    // These are written by the thread of the step.
+    private volatile Optional<OpenCopy> open = Optional.empty();
+    private volatile String problem = "";
+    private volatile Deadline pause = Deadline.after(Duration.ZERO);
+    private volatile Optional<LogState> waitsIn =
+            Optional.empty(); // nothing to do until it changes
+    private volatile boolean isDeleted;
+    private volatile boolean isClosed; // set once, by close
+
+    Copy(Node node, long id) {
+        this.node = node;
+        this.id = id;
+        this.files = CopyFiles.of(node.data(), id);
+    }
+
+    Optional<OpenCopy> open() {
+        return open;
+    }
+
+    /// Whether its files are gone, and nothing more will happen.
+    boolean isDeleted() {
+        return isDeleted && !isBusy.get();
+    }
+
+    /// Whether it is open and has a leader, or cannot get there by itself.
+    boolean hasStarted() {
+        return open.map(copy -> !copy.steward().isOrphaned())
+                .orElse(!problem.isEmpty() || waitsIn.isPresent());
+    }
+
+    /// Begins the step that is due, if there is one. For the keeper's thread.
+    void look() {
+        if (isClosed || isDeleted || isBusy.get()) {
+            return;
+        }
+        Optional<LogState> log = wanted();
+        Optional<OpenCopy> now = open;
+        if (now.isPresent() && log.filter(now.get()::matches).isPresent()) {
+            now.get().steward().look(log.get());
+        } else if (pause.hasPassed()
+                && (log.isEmpty() || !log.equals(waitsIn))
+                && isBusy.compareAndSet(false, true)) {
+            // Not a virtual thread: a disk that hangs would hold its carrier.
+            Thread.ofPlatform().daemon().name("log-copy").start(this::step);
+        }
+    }
+
+    private Optional<LogState> wanted() {
+        return node.catalogue().state().getLogsMap().values().stream()
+                .filter(log -> log.getId() == id && Copies.on(log, node.name()).isPresent())
+                .findAny();
+    }
+
+    private void step() {
+        try {
+            Optional<String> failure = open.flatMap(OpenCopy::failure);
+            shut();
+            waitsIn = Optional.empty();
+            Optional<LogState> log = wanted();
+            if (log.isEmpty()) {
+                files.delete();
+                isDeleted = true;
+            } else if (failure.isPresent()) {
+                throw new IOException(failure.get());
+            } else {
+                advance(log.get(), Copies.on(log.get(), node.name()).orElseThrow());
+            }
+            problem = "";
+        } catch (IOException | RuntimeException failure) {
+            pause = Deadline.after(AFTER_FAILURE);
+            String reason = String.valueOf(failure.getMessage());
+            if (!reason.equals(problem) && !isClosed) {
+                logger.warn(
+                        "the copy in {} does not work, trying again: {}",
+                        files.directory(),
+                        reason);
+            }
+            problem = reason;
+        } finally {
+            isBusy.set(false);
+            node.wakeUp().run();
+        }
+    }
+
+    private void advance(LogState log, CopyState copy) throws IOException {
+        boolean isClaimed = copy.getTicket() != 0 && files.hasTicket(copy.getTicket());
+        if (copy.getPhase() == Phase.PHASE_SEED) {
+            seed(log, copy);
+        } else if (!isClaimed && !copy.getIsLeaving()) {
+            claim(log);
+        } else if (isClaimed && copy.getPhase() != Phase.PHASE_FENCED) {
+            open(log, copy);
+        } else {
+            waitsIn = Optional.of(log);
+        }
+    }
+
+    // Only a founder that has never had a ticket is known never to have voted.
+    private void claim(LogState log) throws IOException {
+        files.setAside();
+        long ticket = files.newTicket();
+        node.editor()
+                .edit(
+                        log,
+                        now ->
+                                Copies.with(
+                                        now,
+                                        node.name(),
+                                        copy -> {
+                                            if (copy.getTicket() != 0
+                                                    && copy.getTicket() != ticket) {
+                                                copy.setPhase(Phase.PHASE_FENCED);
+                                            }
+                                            return copy.setTicket(ticket);
+                                        }));
+    }
+
+    private void seed(LogState log, CopyState copy) throws IOException {
+        if (!files.hasLog()) {
+            throw new IOException(
+                    "it has no files: stop the node and copy those of another into logs/%s, or delete the log"
+                            .formatted(files.directory().getFileName()));
+        }
+        String former = DirectoryOwner.read(files.directory()).clusterId();
+        if (!former.equals(Copies.group(log))) {
+            new DirectoryOwner(former, node.name()).write(files.directory());
+            var _ =
+                    new NodeFiles(files.directory())
+                            .recover(node.config(log, copy), Copies.group(log));
+        }
+        long ticket = files.newTicket();
+        node.editor()
+                .edit(
+                        log,
+                        now ->
+                                Copies.with(
+                                        now,
+                                        node.name(),
+                                        own -> own.setTicket(ticket).setPhase(Phase.PHASE_VOTER)));
+    }
+
+    private void open(LogState log, CopyState copy) throws IOException {
+        node.opening().acquireUninterruptibly();
+        try {
+            if (files.hasDamageNote()) {
+                throw new CorruptLogException("the engine has found damage");
+            }
+            if (!isClosed) {
+                open = Optional.of(OpenCopy.open(node, log, copy));
+            }
+        } catch (CorruptLogException damage) {
+            repair(log, damage);
+        } finally {
+            node.opening().release();
+        }
+        if (isClosed) {
+            shut();
+        }
+    }
+
+    // A leader without this copy has every acknowledged record. Until there is one, these files may
+    // be the only ones with some record.
+    private void repair(LogState log, CorruptLogException damage) throws IOException {
+        if (log.getCopiesCount() < Placement.COPIES
+                || node.reports()
+                        .leader(log)
+                        .filter(leader -> !leader.equals(node.name()))
+                        .isEmpty()) {
+            throw new IOException(
+                    "its files are damaged, and no other copy leads: " + damage.getMessage(),
+                    damage);
+        }
+        files.setAside();
+        logger.error(
+                "the files of log '{}' are damaged, and were set aside in {}; check the disk: {}",
+                log.getName(),
+                files.aside(),
+                damage.getMessage());
+    }
+
+    private synchronized void shut() {
+        Optional<OpenCopy> left = open;
+        open = Optional.empty();
+        left.ifPresent(OpenCopy::close);
+    }
+
+    /// What to tell other nodes.
+    CopyReport report(boolean isDetailed) {
+        return open.map(copy -> copy.report(isDetailed))
+                .orElseGet(() -> CopyReport.newBuilder().setProblem(problem).build());
+    }
+
+    /// Closes the log, and keeps its files.
+    void close() {
+        isClosed = true;
+        shut();
+    }
+}

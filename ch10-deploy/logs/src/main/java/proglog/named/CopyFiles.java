@@ -1,0 +1,108 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import proglog.Bytes;
+import proglog.consensus.engine.DirectoryOwner;
+import proglog.storage.DurableFiles;
+
+/// The directory of a copy. Immutable, but for the files.
+///
+/// ```text
+///   logs/<id>/           the files of a node of chapter 8
+///   logs/<id>/ticket     the random number that the catalogue must have, too
+///   logs/<id>.damaged/   the files that were set aside last
+/// ```
+record CopyFiles(Path directory) {
+
+    private static final String LOGS = "logs";
+    private static final String ASIDE = ".damaged";
+
+    static CopyFiles of(Path data, long id) {
+        return new CopyFiles(root(data).resolve(HexFormat.of().toHexDigits(id)));
+    }
+
+    /// The directory of all copies, which exists once the cluster has had a named log.
+    static Path root(Path data) {
+        return data.resolve(LOGS);
+    }
+
+    /// The ids of the logs of which `data` has files.
+    static List<Long> ids(Path data) throws IOException {
+        if (!Files.isDirectory(root(data))) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(root(data))) {
+            return all.map(path -> String.valueOf(path.getFileName()).replace(ASIDE, ""))
+                    .filter(name -> name.matches("[0-9a-f]{16}"))
+                    .map(HexFormat::fromHexDigitsToLong)
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    private Path ticketFile() {
+        return directory.resolve("ticket");
+    }
+
+    Path aside() {
+        return directory.resolveSibling(directory.getFileName() + ASIDE);
+    }
+
+    boolean hasTicket(long ticket) throws IOException {
+        return Files.exists(ticketFile())
+                && Bytes.wrap(Files.readAllBytes(ticketFile()))
+                        .toUtf8()
+                        .strip()
+                        .equals(String.valueOf(ticket));
+    }
+
+    /// Writes a new ticket, durably, and returns it.
+    long newTicket() throws IOException {
+        long ticket = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+        DurableFiles.createDirectories(directory);
+        DurableFiles.replace(ticketFile(), ticket + System.lineSeparator());
+        return ticket;
+    }
+
+    boolean hasLog() {
+        return Files.isDirectory(directory.resolve("log"));
+    }
+
+    /// Whether the engine has noted damage that it would not find when it starts.
+    boolean hasDamageNote() {
+        return Files.exists(directory.resolve(DirectoryOwner.DAMAGE_NOTE));
+    }
+
+    /// Leaves no directory. One with a log is kept as [#aside].
+    void setAside() throws IOException {
+        if (hasLog()) {
+            delete(aside());
+            DurableFiles.rename(directory, aside());
+        }
+        delete(directory);
+    }
+
+    void delete() throws IOException {
+        if (Files.deleteIfExists(ticketFile())) { // first: what is left then is no copy
+            DurableFiles.syncDirectory(directory);
+        }
+        delete(directory);
+        delete(aside());
+    }
+
+    private static void delete(Path tree) throws IOException {
+        if (Files.exists(tree)) {
+            try (Stream<Path> files = Files.walk(tree)) {
+                for (Path file : files.toList().reversed()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package proglog.named;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.Retention;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+
+/// Describes logs for people, by one round of reports. Immutable.
+///
+/// @param answers by the name of the node
+record Descriptions(Map<String, Reports.Answer> answers) {
+
+    static Descriptions ask(Reports reports) {
+        return new Descriptions(reports.askAll());
+    }
+
+    /// Sorted by name.
+    List<LogInfo> of(Collection<LogState> logs) {
+        return logs.stream().sorted(Comparator.comparing(LogState::getName)).map(this::of).toList();
+    }
+
+    LogInfo of(LogState log) {
+        LogInfo.Builder info =
+                LogInfo.newBuilder()
+                        .setName(log.getName())
+                        .setId(log.getId())
+                        .setRetention(
+                                Retention.newBuilder()
+                                        .setBytes(log.getRetainBytes())
+                                        .setAgeMillis(log.getRetainMillis()));
+        long term = -1;
+        for (CopyState copy :
+                log.getCopiesList().stream()
+                        .sorted(Comparator.comparing(CopyState::getNode))
+                        .toList()) {
+            Optional<NodeReport> node =
+                    Optional.ofNullable(answers.get(copy.getNode()))
+                            .flatMap(Reports.Answer::report);
+            CopyReport report =
+                    node.map(said -> said.getCopiesMap().get(Copies.group(log)))
+                            .orElse(CopyReport.getDefaultInstance());
+            info.addCopiesBuilder()
+                    .setNode(copy.getNode())
+                    .setRole(role(copy))
+                    .setNext(report.getNext())
+                    .setProblem(node.isEmpty() ? "the node is down" : problem(copy, report));
+            if (report.getLeads() && report.getTerm() > term) {
+                term = report.getTerm();
+                info.setLeader(copy.getNode());
+            }
+            if (report.getIsOpen() && report.getNext() >= info.getNext()) {
+                info.setFirst(report.getFirst())
+                        .setNext(report.getNext())
+                        .setBytes(report.getBytes());
+            }
+        }
+        return info.build();
+    }
+
+    private static CopyInfo.Role role(CopyState copy) {
+        if (copy.getIsLeaving()) {
+            return CopyInfo.Role.ROLE_LEAVING;
+        }
+        return Copies.votes(copy) ? CopyInfo.Role.ROLE_VOTER : CopyInfo.Role.ROLE_JOINING;
+    }
+
+    private static String problem(CopyState copy, CopyReport report) {
+        if (report.getIsOpen() || !report.getProblem().isEmpty()) {
+            return report.getProblem();
+        }
+        return copy.getPhase() == CopyState.Phase.PHASE_FENCED
+                ? "it has no records, and waits for the log's leader"
+                : "it is being opened";
+    }
+}

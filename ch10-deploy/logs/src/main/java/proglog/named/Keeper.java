@@ -1,0 +1,221 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.storage.DurableFiles;
+
+/// The thread that looks at all copies of this node, twice a second and after each event. Without
+/// named logs it only waits. For many threads.
+final class Keeper {
+
+    private static final Logger logger = LoggerFactory.getLogger(Keeper.class);
+    private static final Duration PERIOD = Duration.ofMillis(500);
+    private static final Duration EAGER_PERIOD = Duration.ofMillis(50); // while things change
+    private static final Duration EAGER = Duration.ofSeconds(1);
+    private static final Duration START = Duration.ofSeconds(20);
+    private static final Duration HAND_OVER = Duration.ofSeconds(2);
+    private static final Duration CLOSE = Duration.ofSeconds(5);
+
+    private final Node node;
+    private final Semaphore events;
+    private final Map<Long, Copy> copies = new ConcurrentHashMap<>(); // by the log's id
+    private final AtomicBoolean isToppingUp = new AtomicBoolean();
+    private final Deadline start = Deadline.after(START);
+    private volatile boolean hasStarted; // only ever becomes true
+    private volatile boolean isStopping; // the same
+    private boolean isCurrent; // by the keeper's thread, as those below
+    private Optional<CatalogueState> swept = Optional.empty();
+    private Deadline eager = Deadline.after(EAGER);
+    private long polledNanos = System.nanoTime() - PERIOD.toNanos();
+    private long orphans;
+
+    /// @param events has a permit for each
+    Keeper(Node node, Semaphore events) {
+        this.node = node;
+        this.events = events;
+    }
+
+    /// The work of the thread.
+    void run() throws InterruptedException {
+        while (!node.catalogue().isInUse() && !Files.isDirectory(CopyFiles.root(node.data()))) {
+            hasStarted = true;
+            events.acquire();
+        }
+        while (true) {
+            try {
+                look();
+            } catch (IOException | RuntimeException failure) {
+                logger.debug("the copies could not be looked at", failure);
+            }
+            if (events.tryAcquire(period().toNanos(), TimeUnit.NANOSECONDS)) {
+                events.drainPermits();
+                eager = Deadline.after(EAGER);
+            }
+        }
+    }
+
+    private Duration period() {
+        return eager.hasPassed() ? PERIOD : EAGER_PERIOD;
+    }
+
+    private void look() throws IOException {
+        if (System.nanoTime() - polledNanos >= period().toNanos() * 9 / 10) {
+            polledNanos = System.nanoTime();
+            node.reports().poll();
+        }
+        // After a start the node applies old commands again. By those it would delete files.
+        if (!isCurrent) {
+            var _ = node.editor().current(Deadline.after(Duration.ofSeconds(2)));
+            isCurrent = true;
+        }
+        CatalogueState all = node.catalogue().state();
+        copies.values().removeIf(Copy::isDeleted);
+        all.getLogsMap().values().stream()
+                .filter(log -> Copies.on(log, node.name()).isPresent())
+                .forEach(log -> keep(log.getId()));
+        copies.values().forEach(Copy::look);
+        noteOrphans();
+        hasStarted |= copies.values().stream().allMatch(Copy::hasStarted);
+        topUp(all);
+        sweep(all);
+    }
+
+    private void keep(long id) {
+        copies.computeIfAbsent(id, _ -> new Copy(node, id));
+    }
+
+    private void noteOrphans() {
+        long before = orphans;
+        orphans =
+                copies.values().stream()
+                        .flatMap(copy -> copy.open().stream())
+                        .filter(open -> open.steward().isOrphaned())
+                        .count();
+        if (orphans > before) {
+            eager = Deadline.after(EAGER.multipliedBy(3));
+        }
+    }
+
+    // Finds the files of logs that were deleted or moved while this node was down.
+    private void sweep(CatalogueState all) throws IOException {
+        if (swept.filter(before -> before.getLogsMap().keySet().equals(all.getLogsMap().keySet()))
+                        .isPresent()
+                || !node.catalogue().isInUse()) {
+            return;
+        }
+        DurableFiles.createDirectories(CopyFiles.root(node.data()));
+        CopyFiles.ids(node.data()).stream()
+                .filter(id -> Copies.origin(id) == all.getOrigin())
+                .forEach(this::keep);
+        swept = Optional.of(all);
+    }
+
+    // A log that was created in a smaller cluster, or restored, grows with the cluster.
+    private void topUp(CatalogueState all) {
+        if (!node.editor().cluster().leadership().isSelf()) {
+            return;
+        }
+        Optional<LogState> small =
+                all.getLogsMap().values().stream()
+                        .filter(log ->
+                                log.getCopiesCount()
+                                        < Math.min(Placement.COPIES, node.reports().nodes().size()))
+                        .filter(log -> !node.placement(all).toppedUp(log).equals(log))
+                        .findAny();
+        if (small.isPresent() && isToppingUp.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("log-top-up").start(() -> topUp(small.get().getName()));
+        }
+    }
+
+    private void topUp(String name) {
+        try {
+            var _ =
+                    node.editor()
+                            .edit(
+                                    name,
+                                    all ->
+                                            Optional.ofNullable(all.getLogsMap().get(name))
+                                                    .map(node.placement(all)::toppedUp),
+                                    Deadline.never());
+        } catch (CommitLogException failure) {
+            logger.debug("log '{}' has got no further copy", name, failure);
+        } finally {
+            isToppingUp.set(false);
+        }
+    }
+
+    /// This node's copy of `log`, if it is open.
+    Optional<OpenCopy> open(LogState log) {
+        return Optional.ofNullable(copies.get(log.getId()))
+                .flatMap(Copy::open)
+                .filter(copy -> copy.group().equals(Copies.group(log)));
+    }
+
+    /// Whether the node has opened its copies since its start, or has had its time for that.
+    boolean hasStarted() {
+        return hasStarted || start.hasPassed();
+    }
+
+    NodeReport report(boolean isDetailed) {
+        NodeReport.Builder report =
+                NodeReport.newBuilder().setMaxCopies(node.maxCopies()).setIsStopping(isStopping);
+        for (LogState log : node.catalogue().state().getLogsMap().values()) {
+            Copy copy = copies.get(log.getId());
+            if (copy != null) {
+                report.putCopies(
+                        copy.open().map(OpenCopy::group).orElse(Copies.group(log)),
+                        copy.report(isDetailed));
+            }
+        }
+        return report.build();
+    }
+
+    /// Lets other nodes lead all logs, and takes no leadership back. Waits two seconds at most.
+    void handOver() {
+        isStopping = true;
+        List<CompletableFuture<Void>> transfers = new ArrayList<>();
+        for (LogState log : node.catalogue().state().getLogsMap().values()) {
+            open(log).ifPresent(copy -> transfers.add(copy.steward().handOver(log)));
+        }
+        try {
+            Deadline.after(HAND_OVER)
+                    .await(CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new)));
+        } catch (CommitLogException failure) {
+            logger.warn("not all logs have another leader yet: {}", failure.getMessage());
+        }
+    }
+
+    /// Closes all copies side by side, after the thread has ended. It leaves one that hangs behind.
+    void close() {
+        Deadline deadline = Deadline.after(CLOSE);
+        List<Thread> closing =
+                copies.values().stream()
+                        .map(copy ->
+                                Thread.ofPlatform().daemon().name("log-close").start(copy::close))
+                        .toList();
+        try {
+            for (Thread thread : closing) {
+                var _ = thread.join(Duration.ofNanos(deadline.remainingNanos()));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

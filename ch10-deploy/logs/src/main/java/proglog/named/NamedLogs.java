@@ -1,0 +1,213 @@
+package proglog.named;
+
+import io.grpc.BindableService;
+import io.grpc.Channel;
+import io.grpc.Metadata;
+import io.opentelemetry.api.metrics.BatchCallback;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import proglog.BackgroundThread;
+import proglog.Deadline;
+import proglog.LogRecord;
+import proglog.LogUnavailableException;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Engine;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.ReplicatedLog;
+import proglog.consensus.ReplicatedNode;
+import proglog.consensus.StateMachine;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.grpc.Parts;
+import proglog.grpc.ShownRecord;
+import proglog.loadbalance.Message;
+import proglog.logs.v1.LogInfo;
+import proglog.named.OpenCopy.Values;
+import proglog.named.v1.LogState;
+import proglog.observability.Telemetry;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.storage.SegmentedLogConfig;
+
+/// The named logs of a node. The node joins its cluster with an engine of [#around], and then calls
+/// [#start]. For many threads, except [#start] and [#close].
+public final class NamedLogs implements AutoCloseable {
+
+    private static final int OPENED_AT_ONCE = 3;
+
+    private final Semaphore events = new Semaphore(0);
+    private final Catalogue catalogue = new Catalogue(events::release);
+    private final Parts parts = new Parts();
+    private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
+
+    /// Serves the files of a copy to other nodes, which reach it by [NamedLogs#files].
+    @FunctionalInterface
+    public interface Backups {
+
+        /// The service for the copy that keeps the files of `consensus` in `directory`.
+        BindableService serve(Consensus<?> consensus, Path directory) throws IOException;
+    }
+
+    /// Without any log.
+    public NamedLogs() {}
+
+    /// The default log's `engine`, which then also replicates the catalogue of named logs.
+    public Engine around(Engine engine) {
+        return new Engine() {
+            @Override
+            public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
+                return engine.start(catalogue.beside(machine));
+            }
+
+            @Override
+            public boolean keepsOrder() {
+                return engine.keepsOrder();
+            }
+
+            @Override
+            public boolean lendsLog() {
+                return engine.lendsLog();
+            }
+
+            @Override
+            public SegmentedLogConfig copies() {
+                return engine.copies();
+            }
+        };
+    }
+
+    /// Begins to keep the copies that belong on `cluster`'s node, at most `maxCopies`. Returns the
+    /// service for clients, which asks `rules` which logs a caller may see.
+    ///
+    /// @param config of the default log
+    public BindableService start(
+            ReplicatedNode cluster,
+            ConsensusConfig config,
+            int maxCopies,
+            Authorizer rules,
+            Telemetry telemetry,
+            Backups backups) {
+        ReplicatedLog defaultLog = cluster.log();
+        PeerNetwork nodes = parts.add(cluster.network().group("logs"), PeerNetwork::close);
+        CatalogueEditor editor = new CatalogueEditor(catalogue, defaultLog.consensus(), nodes);
+        Reports reports =
+                new Reports(
+                        config.self().name(),
+                        defaultLog.consensus(),
+                        nodes,
+                        config.electionTimeout().multipliedBy(2),
+                        isDetailed -> routes().keeper().report(isDetailed));
+        Node node =
+                new Node(
+                        config,
+                        maxCopies,
+                        cluster.network(),
+                        new JRaftGroups(config),
+                        editor,
+                        reports,
+                        telemetry,
+                        backups,
+                        new Semaphore(OPENED_AT_ONCE),
+                        events::release);
+        Keeper keeper = parts.add(new Keeper(node, events), Keeper::close);
+        Routes started = new Routes(node, keeper);
+        routes = Optional.of(started);
+        nodes.serve(new NodesService(keeper, editor));
+        parts.add(
+                        new BackgroundThread(
+                                Thread.ofPlatform().daemon().name("logs"), keeper::run),
+                        BackgroundThread::close)
+                .start();
+        parts.add(LogMetrics.show(telemetry.meter(), started, defaultLog), BatchCallback::close);
+        return new LogsService(
+                started, call -> new Administration(started, rules, defaultLog.positions(), call));
+    }
+
+    private Routes routes() {
+        return routes.orElseThrow(() -> new LogUnavailableException("the node is starting"));
+    }
+
+    /// The permissions that the methods of the service require, for
+    /// [proglog.security.Security#guard].
+    public static Map<String, List<Action>> actions() {
+        return LogsService.actions();
+    }
+
+    /// The object of a call to any service of a node, for the same.
+    public static String object(String method, Metadata headers) {
+        return LogsService.object(method, headers);
+    }
+
+    /// Why the node should get no requests yet: it has started, and still opens its copies. Later
+    /// no named log makes a node unready.
+    public Optional<String> starting() {
+        return routes().keeper().hasStarted()
+                ? Optional.empty()
+                : Optional.of("its copies are being opened");
+    }
+
+    /// Whether the cluster has ever had a named log, as far as this node knows.
+    public boolean isInUse() {
+        return catalogue.isInUse();
+    }
+
+    /// All logs, sorted by name. Fails without a majority of the nodes.
+    public List<LogInfo> list(Deadline deadline) {
+        Node node = routes().node();
+        var all = node.editor().current(deadline).getLogsMap().values();
+        return all.isEmpty() ? List.of() : Descriptions.ask(node.reports()).of(all);
+    }
+
+    /// The way to a copy of the log `name`, this node's if it has one. The copy serves `log.v1.Log`
+    /// and the positions of `cluster.v1.Cluster` there, to anybody. Empty if there is no such log.
+    ///
+    /// @param hasEnvelopes whether values are envelopes, and not plain
+    public Optional<Channel> channel(String name, boolean hasEnvelopes, Deadline deadline) {
+        Node node = routes().node();
+        Values values = hasEnvelopes ? Values.ENVELOPES : Values.PLAIN;
+        return catalogue
+                .find(name)
+                .or(() ->
+                        Optional.ofNullable(node.editor().current(deadline).getLogsMap().get(name)))
+                .map(log -> to(log, values.group(log)));
+    }
+
+    /// What a record holds whose value is an envelope.
+    public static ShownRecord opened(LogRecord envelope) {
+        Message message = Message.ofEnvelope(envelope.value());
+        return new ShownRecord(
+                new LogRecord(envelope.offset(), envelope.appendedAt(), message.value()),
+                message.key(),
+                message.headers());
+    }
+
+    /// The way to the [Backups] of `log`; empty if that was deleted.
+    public Optional<Channel> files(LogInfo log) {
+        return catalogue
+                .find(log.getName())
+                .filter(found -> found.getId() == log.getId())
+                .map(found -> to(found, Copies.group(found)));
+    }
+
+    private Channel to(LogState log, String group) {
+        Node node = routes().node();
+        return routes().here(log).isPresent()
+                ? node.network().group(group).channel(node.config().self().raftAddress())
+                : routes().to(log, group);
+    }
+
+    /// Lets other nodes lead its logs, before the node stops. Takes two seconds at most.
+    public void handOver() {
+        routes().keeper().handOver();
+    }
+
+    /// Closes all copies; before the default log. Closing again does nothing.
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

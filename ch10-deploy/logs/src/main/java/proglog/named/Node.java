@@ -1,0 +1,83 @@
+package proglog.named;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.observability.Telemetry;
+import proglog.storage.SegmentedLogConfig;
+
+/// What the copies on a node share. For many threads.
+///
+/// @param config of the default log
+/// @param maxCopies how many copies the node may have
+/// @param backups serves the files of a copy to other nodes
+/// @param opening limits how many copies are opened at once
+/// @param wakeUp makes the [Keeper] look at all logs soon
+record Node(
+        ConsensusConfig config,
+        int maxCopies,
+        PeerNetwork network,
+        JRaftGroups engines,
+        CatalogueEditor editor,
+        Reports reports,
+        Telemetry telemetry,
+        NamedLogs.Backups backups,
+        Semaphore opening,
+        Runnable wakeUp) {
+
+    String name() {
+        return config.self().name();
+    }
+
+    Path data() {
+        return config.directory();
+    }
+
+    Catalogue catalogue() {
+        return editor.catalogue();
+    }
+
+    Placement placement(CatalogueState all) {
+        return new Placement(
+                all,
+                reports.nodes(),
+                node -> reports.of(node).filter(report -> !report.getIsStopping()).isPresent(),
+                node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxCopies));
+    }
+
+    /// The configuration of this node's `copy` of `log`.
+    ConsensusConfig config(LogState log, CopyState copy) {
+        List<ClusterNode> founders =
+                log.getFoundersList().stream()
+                        .map(one ->
+                                new ClusterNode(one.getName(), one.getRaftAddr(), one.getRpcAddr()))
+                        .toList();
+        boolean founds =
+                copy.getPhase() == CopyState.Phase.PHASE_FOUNDER
+                        && founders.contains(config.self());
+        return config(config, log.getId())
+                .withFounders(founds ? founders : List.of())
+                .withRetention(
+                        log.getRetainBytes() == 0 ? Long.MAX_VALUE : log.getRetainBytes(),
+                        log.getRetainMillis() == 0
+                                ? SegmentedLogConfig.FOREVER
+                                : Duration.ofMillis(log.getRetainMillis()));
+    }
+
+    /// The configuration of the log `id` on the node with the default log `own`, without retention.
+    static ConsensusConfig config(ConsensusConfig own, long id) {
+        return ConsensusConfig.of(own.self(), CopyFiles.of(own.directory(), id).directory())
+                .withElectionTimeout(own.electionTimeout())
+                .withFiles(own.segmentBytes(), own.snapshotBytes())
+                .withDisk(own.disk());
+    }
+}

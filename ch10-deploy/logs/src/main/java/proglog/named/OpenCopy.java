@@ -1,0 +1,179 @@
+package proglog.named;
+
+import io.grpc.BindableService;
+import io.grpc.ServerMethodDefinition;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import proglog.CommitLog;
+import proglog.CommitLogException;
+import proglog.OffsetRange;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Leadership;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.ReplicatedLog;
+import proglog.consensus.ReplicatedLogConfig;
+import proglog.grpc.LogService;
+import proglog.grpc.Parts;
+import proglog.loadbalance.ClusterService;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.storage.SegmentInfo;
+
+/// A copy that takes part in its Raft group, with what it serves to clients. For many threads.
+final class OpenCopy implements AutoCloseable {
+
+    private final String self;
+    private final LogState opened;
+    private final long ticket;
+    private final ReplicatedLog log;
+    private final Steward steward;
+    private final Parts parts;
+    private final Map<Values, Map<String, ServerMethodDefinition<?, ?>>> methods = new HashMap<>();
+
+    /// What the values of a call are.
+    enum Values {
+        PLAIN,
+        ENVELOPES;
+
+        /// The group on which a copy of `log` serves such calls to other nodes.
+        String group(LogState log) {
+            return Copies.group(log) + (this == PLAIN ? "-values" : "-envelopes");
+        }
+    }
+
+    private OpenCopy(
+            Node node,
+            LogState opened,
+            long ticket,
+            ReplicatedLog log,
+            Steward steward,
+            Parts parts) {
+        this.self = node.name();
+        this.opened = opened;
+        this.ticket = ticket;
+        this.log = log;
+        this.steward = steward;
+        this.parts = parts;
+    }
+
+    static OpenCopy open(Node node, LogState state, CopyState copy) throws IOException {
+        Parts parts = new Parts();
+        try {
+            ConsensusConfig config = node.config(state, copy);
+            PeerNetwork group =
+                    parts.add(node.network().group(Copies.group(state)), PeerNetwork::close);
+            AppendCondition engine = new AppendCondition(node.engines().engine(config, group));
+            ReplicatedLog log =
+                    parts.add(
+                            ReplicatedLog.join(
+                                    engine,
+                                    group,
+                                    ReplicatedLogConfig.of(config.self(), config.directory())
+                                            .withTelemetry(node.telemetry())),
+                            ReplicatedLog::close);
+            parts.add(group, PeerNetwork::close); // before the log, so that no new call reaches it
+            group.serve(node.backups().serve(log.consensus(), config.directory()));
+            parts.add(
+                    log.consensus().listen(_ -> node.wakeUp().run()),
+                    Consensus.Registration::close);
+            OpenCopy opened =
+                    new OpenCopy(
+                            node,
+                            state,
+                            copy.getTicket(),
+                            log,
+                            new Steward(node, engine.started()),
+                            parts);
+            for (Values values : Values.values()) {
+                opened.serve(
+                        values,
+                        parts.add(node.network().group(values.group(state)), PeerNetwork::close));
+            }
+            return opened;
+        } catch (IOException | RuntimeException failure) {
+            parts.close();
+            throw failure;
+        }
+    }
+
+    private void serve(Values values, PeerNetwork group) {
+        CommitLog records = log.forClients(new EnvelopedLog(log, values));
+        Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
+        for (BindableService service :
+                List.of(
+                        new CopyService(log, values),
+                        new LogService(records),
+                        new ClusterService(log))) {
+            group.serve(service);
+            service.bindService()
+                    .getMethods()
+                    .forEach(method ->
+                            byName.put(method.getMethodDescriptor().getFullMethodName(), method));
+        }
+        methods.put(values, byName);
+    }
+
+    /// What serves the method with this full name.
+    ServerMethodDefinition<?, ?> method(String name, Values values) {
+        return Objects.requireNonNull(methods.getOrDefault(values, Map.of()).get(name));
+    }
+
+    /// Whether it may stay open, now that the catalogue says `now`.
+    boolean matches(LogState now) {
+        return now.getGeneration() == opened.getGeneration()
+                && now.getRetainBytes() == opened.getRetainBytes()
+                && now.getRetainMillis() == opened.getRetainMillis()
+                && Copies.on(now, self).filter(copy -> copy.getTicket() == ticket).isPresent()
+                && failure().isEmpty();
+    }
+
+    /// Why it takes part no more.
+    Optional<String> failure() {
+        return Optional.ofNullable(log.consensus().failure().getNow(null));
+    }
+
+    String group() {
+        return Copies.group(opened);
+    }
+
+    ReplicatedLog log() {
+        return log;
+    }
+
+    Steward steward() {
+        return steward;
+    }
+
+    CopyReport report(boolean isDetailed) {
+        Leadership now = log.consensus().leadership();
+        CopyReport.Builder report =
+                CopyReport.newBuilder()
+                        .setIsOpen(true)
+                        .setTerm(now.term())
+                        .setLeads(now.isSelf())
+                        .setIsOrphaned(steward.isOrphaned())
+                        .setProblem(log.consensus().obstacle().orElse(""));
+        try {
+            if (isDetailed) {
+                OffsetRange offsets = log.offsets();
+                report.setFirst(offsets.first())
+                        .setNext(offsets.next())
+                        .setBytes(log.segments().stream().mapToLong(SegmentInfo::bytes).sum());
+            }
+        } catch (CommitLogException _) {
+            report.setProblem("its files cannot be read");
+        }
+        return report.build();
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

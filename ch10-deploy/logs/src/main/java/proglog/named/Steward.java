@@ -1,0 +1,230 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.Deadline;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.Leadership;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
+/// Looks after the Raft group of an open copy. As its leader it makes the voters match the
+/// catalogue; as a follower it stands for election when the leader's node is down. The keeper's
+/// thread calls [#look], and each step runs on a thread of its own, one at a time.
+final class Steward {
+
+    private static final Logger logger = LoggerFactory.getLogger(Steward.class);
+    private static final Duration CHANGE = Duration.ofSeconds(30);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration STEADY =
+            Duration.ofSeconds(5); // before a node gets leadership back
+    private static final long FIRST_TURN_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long TURN_NANOS = Duration.ofMillis(700).toNanos();
+    private static final int MAX_LAG = 16; // entries, of a node that is to lead
+
+    private final Node node;
+    private final Reports reports;
+    private final Consensus<?> raft;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+    private volatile Deadline pause = Deadline.after(Duration.ZERO); // written by the step's thread
+    private volatile boolean isOrphaned = true; // written by the keeper's thread, as those below
+    private Optional<Long> agreedSince = Optional.empty(); // most copies have had no leader since
+    private int elections; // that this copy has begun since then
+    private Deadline steady =
+            Deadline.after(STEADY); // the node that should lead has been fit till then
+
+    Steward(Node node, Consensus<?> raft) {
+        this.node = node;
+        this.reports = node.reports();
+        this.raft = raft;
+    }
+
+    /// Whether this copy knows of no leader that is alive.
+    boolean isOrphaned() {
+        return isOrphaned;
+    }
+
+    /// Begins the step that is due for `log`, if there is one.
+    void look(LogState log) {
+        Leadership now = raft.leadership();
+        isOrphaned =
+                !now.isSelf()
+                        && now.leader()
+                                .filter(leader -> mayLead(log, leader, now.term()))
+                                .isEmpty();
+        if (!now.isSelf() || !reports.isFit(log, log.getCopies(0).getNode())) {
+            steady = Deadline.after(STEADY);
+        }
+        if (isItsTurn(log)) {
+            begin(log, () -> JRaftGroups.standForElection(raft));
+        } else if (now.isSelf() && pause.hasPassed() && !isBusy.get()) {
+            if (voterChange(log).isPresent()) {
+                begin(log, () -> changeVoters(log));
+            } else if (steady.hasPassed()) {
+                steady = Deadline.after(STEADY);
+                successors(log).stream()
+                        .filter(log.getCopies(0).getNode()::equals)
+                        .findAny()
+                        .ifPresent(best -> begin(log, () -> await(raft.transferLeadership(best))));
+            }
+        }
+    }
+
+    // A report of an earlier term is older than the election.
+    private boolean mayLead(LogState log, ClusterNode leader, long term) {
+        return reports.open(log, leader.name())
+                .filter(copy -> copy.getLeads() || copy.getTerm() < term)
+                .isPresent();
+    }
+
+    // That most copies agree takes the place of Raft's pre-vote: a node that is cut off deposes
+    // nobody. They stand in turns, for the first may lack entries.
+    private boolean isItsTurn(LogState log) {
+        List<String> voters =
+                log.getCopiesList().stream().filter(Copies::votes).map(CopyState::getNode).toList();
+        List<String> orphans =
+                voters.stream()
+                        .filter(name ->
+                                name.equals(node.name())
+                                        ? isOrphaned
+                                        : reports.open(log, name)
+                                                .filter(CopyReport::getIsOrphaned)
+                                                .isPresent())
+                        .toList();
+        if (!orphans.contains(node.name()) || orphans.size() * 2 <= voters.size()) {
+            agreedSince = Optional.empty();
+            elections = 0;
+            return false;
+        }
+        long since = agreedSince.orElseGet(System::nanoTime);
+        agreedSince = Optional.of(since);
+        boolean isNew = raft.leadership().term() == 0;
+        // Each round takes longer, for an election on a busy machine may need more than one turn.
+        long round = (long) Placement.COPIES * elections * (elections + 1) / 2;
+        long turn = orphans.indexOf(node.name()) * (elections + 1L) + round;
+        boolean isDue =
+                System.nanoTime() - since >= (isNew ? 0 : FIRST_TURN_NANOS) + turn * TURN_NANOS;
+        elections += isDue ? 1 : 0;
+        return isDue;
+    }
+
+    // The catalogue may be behind that of the last leader.
+    private void changeVoters(LogState seen) {
+        var _ = node.editor().current(Deadline.never());
+        node.catalogue()
+                .current(seen)
+                .filter(log -> log.getGeneration() == seen.getGeneration())
+                .flatMap(this::voterChange)
+                .ifPresent(Runnable::run);
+    }
+
+    private Optional<Runnable> voterChange(LogState log) {
+        List<ClusterNode> voters = raft.nodes();
+        List<CopyState> staying =
+                log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).toList();
+        for (CopyState copy : staying) {
+            if (copy.getPhase() == Phase.PHASE_FENCED && copy.getTicket() != 0) {
+                return Optional.of(() -> admit(log, copy));
+            }
+        }
+        for (CopyState copy : staying) {
+            Optional<ClusterNode> place = reports.node(copy.getNode());
+            boolean lacksVote =
+                    copy.getPhase() == Phase.PHASE_JOINING
+                            || (Copies.votes(copy) && place.filter(voters::contains).isEmpty());
+            if (lacksVote && place.isPresent() && reports.isFit(log, copy.getNode())) {
+                return Optional.of(() -> add(log, copy, place.get()));
+            }
+        }
+        return staying.stream().allMatch(Copies::votes)
+                ? log.getCopiesList().stream()
+                        .filter(CopyState::getIsLeaving)
+                        .findFirst()
+                        .map(copy -> () -> remove(log, copy.getNode()))
+                : Optional.empty();
+    }
+
+    // As in chapter 8's Rejoin: a deposed leader may not know of a vote, and the removal of a node
+    // without one fails while another change is pending.
+    private void admit(LogState log, CopyState copy) {
+        await(raft.barrier());
+        await(raft.removeVoter(copy.getNode()));
+        node.editor().edit(log, now -> Copies.advanced(now, copy, Phase.PHASE_JOINING));
+    }
+
+    private void add(LogState log, CopyState copy, ClusterNode place) {
+        await(raft.addVoter(place));
+        node.editor().edit(log, now -> Copies.advanced(now, copy, Phase.PHASE_VOTER));
+        logger.info("{} votes in log '{}'", place.name(), log.getName());
+    }
+
+    private void remove(LogState log, String leaving) {
+        if (leaving.equals(node.name())) {
+            String successor =
+                    successors(log).stream()
+                            .findFirst()
+                            .orElseThrow(() -> new IllegalStateException("no copy can lead"));
+            await(raft.transferLeadership(successor));
+            return;
+        }
+        await(raft.removeVoter(leaving));
+        node.editor().edit(log, now -> Copies.without(now, leaving));
+        logger.info("{} has no copy of log '{}' any more", leaving, log.getName());
+    }
+
+    // Appends wait during a transfer, so a successor must be able to take over at once.
+    private List<String> successors(LogState log) {
+        List<String> others =
+                log.getCopiesList().stream()
+                        .filter(copy -> Copies.votes(copy) && !copy.getIsLeaving())
+                        .map(CopyState::getNode)
+                        .filter(name -> !name.equals(node.name()) && reports.isFit(log, name))
+                        .toList();
+        return others.stream()
+                .filter(name -> raft.stats().lag().getOrDefault(name, Long.MAX_VALUE) <= MAX_LAG)
+                .toList();
+    }
+
+    /// Lets another copy lead, if this one does and another can.
+    CompletableFuture<Void> handOver(LogState log) {
+        return (raft.leadership().isSelf() ? successors(log) : List.<String>of())
+                .stream()
+                        .findFirst()
+                        .map(raft::transferLeadership)
+                        .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private static void await(CompletableFuture<Void> change) {
+        Deadline.after(CHANGE).await(change);
+    }
+
+    private void begin(LogState log, Runnable step) {
+        if (isBusy.compareAndSet(false, true)) {
+            Thread.ofPlatform().daemon().name("log-steward").start(() -> run(log, step));
+        }
+    }
+
+    private void run(LogState log, Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException failure) {
+            pause = Deadline.after(AFTER_FAILURE);
+            logger.info(
+                    "log '{}' is not changed yet, trying again: {}",
+                    log.getName(),
+                    failure.getMessage());
+        } finally {
+            isBusy.set(false);
+            node.wakeUp().run();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+/// Named logs: further logs in a cluster, each a Raft group with three copies. A node starts with
+/// [NamedLogs].
+///
+/// ## Design
+///
+/// The [Catalogue] says which logs exist and where their copies belong. It is replicated in the
+/// default log's group, and changed by compare-and-set. [Administration] changes it for clients,
+/// with the choices of [Placement].
+///
+/// Everything else makes the cluster match the catalogue. On each node one thread, the [Keeper],
+/// looks at all logs twice a second. A [Copy] opens, closes and deletes this node's files of one
+/// log; an [OpenCopy] is chapter 8's `ReplicatedLog` on a group of the node's network. The
+/// [Steward] of the leading copy adds and removes voters.
+///
+/// A copy may vote only while the random ticket in its directory is the one in the catalogue. A
+/// node that has lost the directory writes a new ticket and is fenced, as a new copy is, until the
+/// log's leader has removed its former vote:
+///
+/// ```text
+///   created ─▶ FOUNDER ─┐ files lost
+///   moved here ─────────┴─▶ FENCED ─ vote removed ─▶ JOINING ─ caught up ─▶ VOTER
+///   restored, recovered ─▶ SEED ─ made the only voter ──────────────────────▶ VOTER
+/// ```
+///
+/// Heartbeats of many groups would keep an idle node busy, so they are rare. Instead each node asks
+/// each other one for a report ([Reports]), and a copy begins an election when most copies report
+/// that their leader is gone.
+///
+/// [LogsService] takes the calls of clients. It gives them to the copy on this node, or to another
+/// node ([PassedCall]). [EnvelopedLog] wraps values, and [AppendCondition] lets the leader refuse
+/// an append by the end of its log.
+///
+/// ## What it leaves out
+///
+/// - Replacing a lost node by itself. An operator moves its copies.
+/// - Shared syncs. Each log has its own files, so appends to many logs cost more than to one.
+/// - More than nine nodes. Every node votes on the catalogue, and asks every other for reports.
+/// - Opening a copy without a majority of all nodes: a node must know first that its catalogue is
+///   current.
+@NullMarked
+package proglog.named;
+
+import org.jspecify.annotations.NullMarked;
