@@ -75,6 +75,10 @@
       <artifactId>ch09-loadbalance</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch10-logs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

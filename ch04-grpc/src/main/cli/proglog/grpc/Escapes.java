@@ -6,14 +6,14 @@ import java.util.HexFormat;
 import proglog.Bytes;
 
 /// Reads what cannot be typed: `\n`, `\r`, `\t`, `\0`, `\\`, and `\x1f` for any byte.
-final class Escapes {
+public final class Escapes {
 
     private static final int HEX_DIGITS = 2;
 
     private Escapes() {}
 
     /// The bytes that `text` stands for, in UTF-8.
-    static Bytes decode(String text) {
+    public static Bytes decode(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         int at = 0;
         while (at < text.length()) {

@@ -16,7 +16,11 @@ abstract class ClientCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     ClientCommand(CommandContext context) {
-        this.server = new ServerOptions(context);
+        this(new ServerOptions(context));
+    }
+
+    ClientCommand(ServerOptions server) {
+        this.server = server;
     }
 
     /// Runs the command, and returns its exit code.
@@ -24,7 +28,7 @@ abstract class ClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (ClusterConnection cluster = server.target().connect()) {
+        try (ClusterConnection cluster = server.cluster()) {
             return run(cluster);
         }
     }

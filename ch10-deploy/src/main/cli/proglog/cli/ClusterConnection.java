@@ -15,9 +15,27 @@ import proglog.loadbalance.Proglog;
 
 /// The connection to a cluster, by chapter 9's client, which finds the leader and retries. For many
 /// threads.
-record ClusterConnection(Proglog client) implements LogConnection {
+///
+/// @param client of the log that the command is about
+/// @param cluster of the default log, which has the connections
+record ClusterConnection(Proglog client, Proglog cluster) implements LogConnection {
 
     private static final long PAST_END = Long.MAX_VALUE - 1;
+
+    ClusterConnection(Proglog cluster) {
+        this(cluster, cluster);
+    }
+
+    /// The same connection for the log `name`, whose values are envelopes. Closes this one if that
+    /// fails.
+    ClusterConnection named(String name) {
+        try {
+            return new ClusterConnection(cluster.log(name).envelopes(), cluster);
+        } catch (RuntimeException failure) {
+            close();
+            throw failure;
+        }
+    }
 
     @Override
     public Channel channel() {
@@ -56,6 +74,6 @@ record ClusterConnection(Proglog client) implements LogConnection {
 
     @Override
     public void close() {
-        client.close();
+        cluster.close();
     }
 }

@@ -15,6 +15,7 @@ import proglog.agent.Configuration;
 import proglog.agent.Setting;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.Relocation;
+import proglog.named.StoppedLogs;
 import proglog.storage.DurableFiles;
 
 /// Starts and stops the nodes of a local cluster. For one thread only, which holds the cluster's
@@ -84,6 +85,7 @@ final class LocalCluster {
             nodes.add(AgentConfig.of(Configuration.read(flags, Map.of())).node().consensus());
         }
         Relocation.move(nodes);
+        StoppedLogs.move(nodes);
         Files.delete(directory.moving());
     }
 

@@ -105,12 +105,12 @@ public final class Main {
         SequencedMap<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put(
                 "produce",
-                () -> new ProduceCommand(new ServerOptions(context), context.terminal()));
+                () -> new ProduceCommand(new MessageOptions(context), context.terminal()));
         commands.put(
                 "consume",
-                () -> new NamedConsumeCommand(new ServerOptions(context), context.terminal()));
-        commands.put("offsets", () -> new OffsetsCommand(new ServerOptions(context)));
-        commands.put("positions", () -> new PositionsCommand(context));
+                () -> new NamedConsumeCommand(new LogOptions(context), context.terminal()));
+        commands.put("offsets", () -> new OffsetsCommand(new LogOptions(context)));
+        commands.put("positions", () -> new PositionsCommand(new LogOptions(context)));
         commands.put("servers", () -> new ServersCommand(context));
         commands.put("health", () -> new HealthCommand(new ServerOptions(context)));
         commands.put("up", () -> new UpCommand(context));
@@ -120,7 +120,11 @@ public final class Main {
         commands.put("status", () -> new StatusCommand(context));
         commands.put("logs", () -> new LogsCommand(context));
         commands.put("certs", () -> CertsCommand.commandLine().setCommandName("certs"));
-        commands.put("log", () -> LogCommand.commandLine().setCommandName("log"));
+        commands.put(
+                "log",
+                () ->
+                        NamedLogCommands.addTo(
+                                LogCommand.commandLine().setCommandName("log"), context));
         commands.put("init", () -> InitCommand.commandLine(context));
         commands.put("serve", ServeCommand::commandLine);
         commands.put("config", ConfigCommand::commandLine);

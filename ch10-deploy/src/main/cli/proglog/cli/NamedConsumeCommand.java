@@ -10,6 +10,7 @@ import proglog.grpc.ConsumeCommand;
 import proglog.grpc.ConsumeOptions;
 import proglog.grpc.Terminal;
 import proglog.loadbalance.Consumer;
+import proglog.named.NamedLogs;
 
 /// `proglog consume`, with `--name` for a consumer whose offset the cluster stores.
 final class NamedConsumeCommand extends ConsumeCommand {
@@ -22,9 +23,9 @@ final class NamedConsumeCommand extends ConsumeCommand {
                             + " position. After a crash the last records may be printed again.")
     private Optional<String> name = Optional.empty();
 
-    private final ServerOptions server;
+    private final LogOptions server;
 
-    NamedConsumeCommand(ServerOptions server, Terminal terminal) {
+    NamedConsumeCommand(LogOptions server, Terminal terminal) {
         super(server, terminal);
         this.server = server;
     }
@@ -32,6 +33,9 @@ final class NamedConsumeCommand extends ConsumeCommand {
     @Override
     protected void print(ConsumeOptions options, OutputStream out)
             throws IOException, InterruptedException {
+        if (server.log().isPresent()) {
+            options.showAs(NamedLogs::opened);
+        }
         if (name.isEmpty()) {
             super.print(options, out);
             return;
@@ -40,7 +44,7 @@ final class NamedConsumeCommand extends ConsumeCommand {
             throw new IllegalArgumentException(
                     "--name, --from, --since and --tail all set the start: use only one");
         }
-        try (ClusterConnection cluster = server.target().connect();
+        try (ClusterConnection cluster = server.cluster();
                 Consumer consumer = cluster.client().consumer(name.get())) {
             OffsetRange there = cluster.offsets(); // later than the position, which cannot be ahead
             if (!LostPositionException.isInside(consumer.position(), there)) {

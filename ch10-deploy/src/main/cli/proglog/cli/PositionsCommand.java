@@ -22,7 +22,7 @@ import proglog.grpc.NotPermittedException;
 import proglog.grpc.PastTime;
 import proglog.loadbalance.ConsumerOffsets;
 
-/// `proglog positions`: lists how far each consumer has read, and resets one.
+/// `proglog positions`: lists how far each consumer has read, and resets or deletes one.
 @Command(
         name = "positions",
         mixinStandardHelpOptions = true,
@@ -33,7 +33,7 @@ import proglog.loadbalance.ConsumerOffsets;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:listed, or reset",
+            "0:listed, reset or deleted",
             "1:the cluster cannot be reached, or has no majority",
             "2:wrong usage, no such consumer",
             "3:the reset may or may not have happened",
@@ -44,7 +44,8 @@ import proglog.loadbalance.ConsumerOffsets;
         footer = {
             "  ./proglog positions",
             "  ./proglog positions billing --reset first",
-            "  ./proglog positions billing --reset 2h"
+            "  ./proglog positions billing --reset 2h",
+            "  ./proglog positions --log orders billing --delete"
         })
 final class PositionsCommand extends ClientCommand {
 
@@ -63,21 +64,41 @@ final class PositionsCommand extends ClientCommand {
             })
     private Optional<String> place = Optional.empty();
 
-    PositionsCommand(CommandContext context) {
-        super(context);
+    @Option(
+            names = "--delete",
+            description = "Forget its position: it would begin at the first record.")
+    private boolean deletes;
+
+    private final LogOptions server;
+
+    PositionsCommand(LogOptions server) {
+        super(server);
+        this.server = server;
     }
 
     @Override
     int run(ClusterConnection cluster) throws IOException {
-        if (place.isPresent() && name.isEmpty()) {
-            throw new IllegalArgumentException("--reset needs the name of a consumer");
+        if (place.isPresent() && deletes) {
+            throw new IllegalArgumentException("use either --reset or --delete");
+        }
+        if ((place.isPresent() || deletes) && name.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s needs the name of a consumer".formatted(deletes ? "--delete" : "--reset"));
         }
         var _ = cluster.offsets(); // waits for a majority, and the next call does not
         ConsumerOffsets committed = new ConsumerOffsets(channel(cluster));
         Map<String, Long> all = committed.all();
         OffsetRange there = cluster.offsets(); // later than the positions, which cannot be ahead
         Optional<String> asked = name.map(typed -> meant(typed, all));
-        if (place.isEmpty()) {
+        if (deletes) {
+            only(asked.orElseThrow(), all)
+                    .forEach((consumer, position) -> {
+                        cluster.cluster().logs().deletePosition(server.log(), consumer);
+                        note(
+                                "deleted the position of '%s', which was %s"
+                                        .formatted(consumer, position));
+                    });
+        } else if (place.isEmpty()) {
             print(asked.map(one -> only(one, all)).orElse(all), there);
             StandardOutput.requireWritten(out());
         } else {

@@ -12,7 +12,7 @@ import proglog.grpc.ChannelOptions;
 import proglog.grpc.LogConnection;
 
 /// The options of a command that name the server and the client certificate. For one thread only.
-final class ServerOptions implements LogConnection.Options {
+class ServerOptions implements LogConnection.Options {
 
     @Option(
             names = "--addr",
@@ -59,6 +59,11 @@ final class ServerOptions implements LogConnection.Options {
         return target.isCluster()
                 ? target.connect()
                 : ChannelOptions.connect(target.address(), target.credentials(), headers);
+    }
+
+    /// Connects with chapter 9's client, also to a single server. The caller closes the connection.
+    ClusterConnection cluster() throws IOException {
+        return target().connect();
     }
 
     /// The server or cluster to call.

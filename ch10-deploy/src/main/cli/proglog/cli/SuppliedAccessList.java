@@ -16,7 +16,7 @@ record SuppliedAccessList(Path folder) {
         return new SuppliedAccessList(
                 context.variable("PROGLOG_ACL")
                         .map(Path::of)
-                        .orElseGet(() -> context.home().resolve("ch05-security/acl")));
+                        .orElseGet(() -> context.home().resolve("ch10-deploy/logs/acl")));
     }
 
     /// Copies its files. One that exists is left as it is.

@@ -15,8 +15,11 @@ import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.grpc.Parts;
+import proglog.grpc.ShownRecord;
 import proglog.http.Handler;
+import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
+import proglog.security.Authorizer;
 
 /// A node's web console: shows the cluster as seen by this node, live.
 ///
@@ -32,6 +35,7 @@ public final class Console implements AutoCloseable {
     private final PaceMeter pace;
     private final Path data;
     private final List<SettingView> settings;
+    private final ReadPermits permits = new ReadPermits();
     private final Parts parts = new Parts();
 
     private Console(
@@ -110,26 +114,21 @@ public final class Console implements AutoCloseable {
                             broadcaster.wakeUp();
                         }),
                 Consensus.Registration::close);
-        Map<String, Handler> data = new HashMap<>(data(log, records, peers));
+        Map<String, Handler> data =
+                new HashMap<>(new RecordRoutes(records, ShownRecord::of, permits).byName());
         data.put("events", new EventStream(broadcaster));
+        data.put("positions", new PositionsRoute(log.positions()::all, log)::read);
+        data.put(
+                "settings",
+                new SettingsRoute(name, settings, log.consensus()::nodes, peers::settings)::read);
+        data.put("logs", _ -> NamedLogRoutes.none());
         new ConsoleRoutes(view, PageFiles.load(consoles), data, new AppendRoute(records)::append)
                 .addTo(admin, new RequestGuard(consoles));
     }
 
-    private Map<String, Handler> data(
-            ReplicatedLog log, CommitLog records, PeerStatusClient peers) {
-        RecordRoutes shown = new RecordRoutes(records);
-        return Map.of(
-                "records",
-                shown::read,
-                "value",
-                shown::value,
-                "download",
-                shown::download,
-                "positions",
-                new PositionsRoute(log.positions()::all, log)::read,
-                "settings",
-                new SettingsRoute(name, settings, log.consensus()::nodes, peers::settings)::read);
+    /// Adds the routes for named logs to `admin`. `rules` say which logs are listed to whom.
+    public void show(NamedLogs logs, Authorizer rules, AdminServer admin) {
+        new NamedLogRoutes(logs, rules, permits).addTo(admin, new RequestGuard(consoles));
     }
 
     /// Stops polling and ends all event streams. Closing again does nothing.

@@ -18,6 +18,8 @@ import proglog.observability.AdminServer;
 /// | `/console/value`, `/console/download` | a value, and several records, as files |
 /// | `/console/positions` | the positions of consumers |
 /// | `/console/settings` | the settings of a node |
+///
+/// [NamedLogRoutes] has those below `/console/logs`.
 final class ConsoleRoutes {
 
     private static final String ROOT = "/console/";

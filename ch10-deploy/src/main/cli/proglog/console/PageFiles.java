@@ -16,7 +16,7 @@ final class PageFiles {
 
     private static final String PAGE = "console.html";
     private static final List<String> SCRIPTS =
-            List.of("console", "consumers", "forms", "layout", "page", "records");
+            List.of("console", "consumers", "forms", "layout", "logs", "page", "records");
     private static final Map<String, String> TYPES = types();
 
     private final ConsoleAddresses consoles;

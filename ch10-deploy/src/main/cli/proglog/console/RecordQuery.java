@@ -11,7 +11,7 @@ import proglog.http.Request;
 ///
 /// @param from where to begin: an offset, `first`, `next` or a time
 /// @param before where to end, in the same way
-/// @param contains what their values contain; empty for all
+/// @param contains what their values or keys contain; empty for all
 /// @param count how many at most
 /// @param isFresh whether every acknowledged record counts, also if this node lags
 /// @param zone the zone of times without one

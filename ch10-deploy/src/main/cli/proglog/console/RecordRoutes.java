@@ -1,6 +1,8 @@
 package proglog.console;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import proglog.Bytes;
@@ -9,7 +11,9 @@ import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.grpc.LogPlace;
 import proglog.grpc.RecordJson;
+import proglog.grpc.ShownRecord;
 import proglog.grpc.WholeNumbers;
+import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
 
@@ -21,7 +25,8 @@ final class RecordRoutes {
 
     private final CommitLog log;
     private final RecordSearch search;
-    private final ReadPermits permits = new ReadPermits();
+    private final Function<LogRecord, ShownRecord> shown;
+    private final ReadPermits permits;
 
     /// @param first the lowest readable offset
     /// @param next one past the highest readable offset
@@ -30,9 +35,21 @@ final class RecordRoutes {
     /// @param until where the query ends: it has more to look at if this is above `end`
     private record Page(long first, long next, List<RecordView> records, long end, long until) {}
 
+    /// For a log whose records are values alone.
     RecordRoutes(CommitLog log) {
+        this(log, ShownRecord::of, new ReadPermits());
+    }
+
+    RecordRoutes(CommitLog log, Function<LogRecord, ShownRecord> shown, ReadPermits permits) {
         this.log = log;
-        this.search = new RecordSearch(log);
+        this.search = new RecordSearch(log, shown);
+        this.shown = shown;
+        this.permits = permits;
+    }
+
+    /// The routes by the end of their paths.
+    Map<String, Handler> byName() {
+        return Map.of("records", this::read, "value", this::value, "download", this::download);
     }
 
     /// `/console/records?from=<place>&count=<n>`, with the other parameters of [RecordQuery].
@@ -56,7 +73,10 @@ final class RecordRoutes {
         return new Page(
                 offsets.first(),
                 offsets.next(),
-                found.records().stream().map(record -> RecordView.of(record, SHOWN_BYTES)).toList(),
+                found.records().stream()
+                        .map(shown)
+                        .map(record -> RecordView.of(record, SHOWN_BYTES))
+                        .toList(),
                 found.end(),
                 found.until());
     }
@@ -66,7 +86,11 @@ final class RecordRoutes {
         List<Long> offsets = offsets(request);
         return offsets.size() == 1
                 ? LogResponses.respond(() ->
-                        new RecordFile(log, permits, offsets, record -> List.of(record.value()))
+                        new RecordFile(
+                                        log,
+                                        permits,
+                                        offsets,
+                                        record -> List.of(shown.apply(record).record().value()))
                                 .response(
                                         "application/octet-stream", "record-" + offsets.getFirst()))
                 : Response.error(400, "offset is the offset of a record");
@@ -79,11 +103,11 @@ final class RecordRoutes {
         return offsets.isEmpty()
                 ? Response.error(400, "offset is the offset of a record")
                 : LogResponses.respond(() ->
-                        new RecordFile(log, permits, offsets, RecordRoutes::line)
+                        new RecordFile(log, permits, offsets, record -> line(shown.apply(record)))
                                 .response("application/x-ndjson", "records.jsonl"));
     }
 
-    private static Iterable<Bytes> line(LogRecord record) {
+    private static Iterable<Bytes> line(ShownRecord record) {
         return () ->
                 Stream.concat(
                                 StreamSupport.stream(

@@ -3,6 +3,7 @@ package proglog.console;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.Consistency;
@@ -13,6 +14,7 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.grpc.LogPlace;
+import proglog.grpc.ShownRecord;
 
 /// Looks for records in a part of a log. For many threads.
 ///
@@ -25,6 +27,7 @@ final class RecordSearch {
     private static final long MAX_BYTES = 8L * 1024 * 1024;
 
     private final CommitLog log;
+    private final Function<LogRecord, ShownRecord> shown;
 
     /// The records that a search has found.
     ///
@@ -33,8 +36,9 @@ final class RecordSearch {
     /// @param until where the search ends if it is continued
     record Found(List<LogRecord> records, long end, long until) {}
 
-    RecordSearch(CommitLog log) {
+    RecordSearch(CommitLog log, Function<LogRecord, ShownRecord> shown) {
         this.log = log;
+        this.shown = shown;
     }
 
     /// The first records that `query` describes. Throws an `IllegalArgumentException` if it begins
@@ -77,7 +81,7 @@ final class RecordSearch {
                     && bytes < MAX_BYTES
                     && !deadline.hasPassed()) {
                 LogRecord record = records.next(); // does not wait: it is before the end
-                if (contains(record.value(), query.contains())) {
+                if (matches(shown.apply(record), query.contains())) {
                     found.add(record);
                     bytes += record.value().length();
                 }
@@ -88,6 +92,11 @@ final class RecordSearch {
             throw LogUnavailableException.closed();
         }
         return new Found(found, offset, end);
+    }
+
+    private static boolean matches(ShownRecord record, Bytes part) {
+        return contains(record.record().value(), part)
+                || record.key().filter(key -> contains(key, part)).isPresent();
     }
 
     // Knuth, Morris and Pratt: the time grows with the sum of the two lengths, not their product.

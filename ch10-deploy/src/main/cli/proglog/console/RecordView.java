@@ -1,12 +1,17 @@
 package proglog.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import proglog.Bytes;
 import proglog.LogRecord;
+import proglog.grpc.ShownRecord;
 
 /// A record as shown on the page. Immutable.
 ///
@@ -16,10 +21,29 @@ import proglog.LogRecord;
 /// @param value the start of the value: text if it is valid UTF-8, else hexadecimal
 /// @param isText whether `value` is text
 /// @param isCut whether the value is longer
-record RecordView(long offset, long at, int bytes, String value, boolean isText, boolean isCut) {
+/// @param key the start of its key, in the same way; absent if it has none
+/// @param headers the first ones, each as `name: value`; absent if it has none
+record RecordView(
+        long offset,
+        long at,
+        int bytes,
+        String value,
+        boolean isText,
+        boolean isCut,
+        @JsonInclude(Include.NON_ABSENT) Optional<String> key,
+        @JsonInclude(Include.NON_EMPTY) List<String> headers) {
+
+    private static final int MAX_HEADERS = 20;
+    private static final int MAX_KEY_BYTES = 200; // also of a header
 
     /// Shows `record` with at most `max` bytes of its value.
     static RecordView of(LogRecord record, int max) {
+        return of(ShownRecord.of(record), max);
+    }
+
+    /// The same with its key and headers.
+    static RecordView of(ShownRecord whole, int max) {
+        LogRecord record = whole.record();
         int length = record.value().length();
         boolean isCut = length > max;
         byte[] shown = record.value().slice(0, Math.min(length, max)).toByteArray();
@@ -30,7 +54,19 @@ record RecordView(long offset, long at, int bytes, String value, boolean isText,
                 length,
                 text.orElseGet(() -> HexFormat.ofDelimiter(" ").formatHex(shown)),
                 text.isPresent(),
-                isCut);
+                isCut,
+                whole.key().map(RecordView::brief),
+                whole.headers().stream()
+                        .limit(MAX_HEADERS)
+                        .map(one -> brief(Bytes.utf8(one.getKey())) + ": " + brief(one.getValue()))
+                        .toList());
+    }
+
+    private static String brief(Bytes bytes) {
+        boolean isCut = bytes.length() > MAX_KEY_BYTES;
+        byte[] start = bytes.slice(0, Math.min(bytes.length(), MAX_KEY_BYTES)).toByteArray();
+        return text(start, isCut).orElseGet(() -> HexFormat.ofDelimiter(" ").formatHex(start))
+                + (isCut ? " …" : "");
     }
 
     // The cut may split a character; the rest is still text.

@@ -6,18 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import proglog.CommitLogException;
-import proglog.OffsetRange;
-import proglog.consensus.jraft.SnapshotCheck;
 
 /// Says whether a [BackupFile] can be restored. Its checksum does not: it also covers what was
 /// damaged before the backup was written. Immutable.
 record BackupCheck(Path path) {
 
-    /// Verifies the file and reads every entry in it. Fails unless it can be restored. Returns the
-    /// offsets of its records.
-    OffsetRange records() throws IOException {
+    /// Verifies the file and reads every entry in it. Fails unless it can be restored. Says what it
+    /// holds.
+    String contents() throws IOException {
         int files = new BackupFile(path).verify().files();
-        SnapshotCheck check = new SnapshotCheck();
+        BackupContents check = new BackupContents();
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
             in.skipNBytes(2L * Integer.BYTES); // magic and version
             for (int i = 0; i < files; i++) {

@@ -35,7 +35,8 @@ final class BackupParts implements AutoCloseable {
         try {
             return new BackupParts(
                     call,
-                    AgentGrpc.newBlockingStub(channel).backup(BackupRequest.getDefaultInstance()));
+                    AgentGrpc.newBlockingStub(channel)
+                            .backup(BackupRequest.newBuilder().setTakesNamedLogs(true).build()));
         } finally {
             call.detach(outer);
         }

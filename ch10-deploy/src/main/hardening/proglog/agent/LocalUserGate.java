@@ -12,7 +12,7 @@ import proglog.security.LogText;
 
 /// Stands before the [AdminGate] while `admin-trust-local` is off. A request from this machine
 /// without a certificate may then read only health and metrics. Immutable, for many threads.
-record LocalUserGate(AdminGate gate) implements Filter {
+record LocalUserGate(Filter gate) implements Filter {
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
     private static final Set<String> PATHS = Set.of("/health/live", "/health/ready", "/metrics");

@@ -1,5 +1,6 @@
 package proglog.agent;
 
+import io.grpc.BindableService;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.io.IOException;
@@ -25,7 +26,9 @@ import proglog.console.SettingView;
 import proglog.grpc.LogServer;
 import proglog.grpc.LogService;
 import proglog.grpc.Parts;
+import proglog.http.Filter;
 import proglog.loadbalance.ClusterService;
+import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.HealthMetrics;
@@ -105,12 +108,29 @@ public final class Agent implements AutoCloseable {
             parts.add(ProbePort.start(config.probeBind().get(), health), ProbePort::close);
         }
         Console console = console(config, settings, admin, telemetry);
-        ReplicatedNode node = wiring.join(config.node(), log -> List.of(console.service(log)));
+        NamedLogs logs = new NamedLogs();
+        ReplicatedNode node =
+                wiring.join(config.node(), log -> List.of(console.service(log)), logs::around);
+        BindableService named =
+                parts.add(logs, NamedLogs::close)
+                        .start(
+                                node,
+                                config.node().consensus(),
+                                config.maxLogCopies(),
+                                clients.rules(),
+                                telemetry,
+                                BackupService::open);
+        health.addReady("logs", logs::starting);
         parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
         CommitLog metered = MeteredLog.over(node.log(), telemetry);
         console.start(admin, node.network(), node.log(), metered);
-        parts.add(console, Console::close);
-        LogServer server = serve(wiring, config, node.log(), metered);
+        parts.add(console, Console::close).show(logs, clients.rules(), admin);
+        new HttpLogs(metered, logs).addTo(admin);
+        BackupService backups =
+                BackupService.open(node.log().consensus(), config.data())
+                        .with(new NamedBackups(logs, clients.rules()));
+        LogServer server = serve(wiring, config, node.log(), metered, named, backups);
+        parts.add(logs, NamedLogs::handOver); // the first step of closing
         return new Agent(config, parts, health, node, server, admin);
     }
 
@@ -141,23 +161,31 @@ public final class Agent implements AutoCloseable {
     }
 
     private static LogServer serve(
-            NodeWiring wiring, AgentConfig config, ReplicatedLog log, CommitLog metered)
+            NodeWiring wiring,
+            AgentConfig config,
+            ReplicatedLog log,
+            CommitLog metered,
+            BindableService named,
+            BackupService backups)
             throws IOException {
         Map<String, List<Action>> actions = new HashMap<>(ClusterService.actions());
+        actions.putAll(NamedLogs.actions());
         actions.putAll(BackupService.actions());
         return wiring.serve(
                 config.rpcBind(),
                 List.of(
                         new LogService(log.forClients(metered), log::nodes),
                         new ClusterService(log),
-                        BackupService.open(log.consensus(), config.data())),
-                actions);
+                        named,
+                        backups),
+                actions,
+                NamedLogs::object);
     }
 
     private static AdminServer admin(
             AgentConfig config, Security clients, Telemetry telemetry, Health health)
             throws IOException {
-        AdminGate gate = new AdminGate(clients.rules(), config.admin().isOpen());
+        Filter gate = new LogGate(clients.rules(), config.admin().isOpen());
         return AdminServer.start(
                         config.admin().bind(),
                         health,

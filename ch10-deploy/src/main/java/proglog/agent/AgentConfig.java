@@ -29,6 +29,7 @@ import proglog.storage.SegmentedLogConfig;
 /// @param access the access list
 /// @param telemetry metrics and traces
 /// @param drainDelay how long a stopping node keeps serving after it reports not ready
+/// @param maxLogCopies how many copies of named logs the node may have
 public record AgentConfig(
         NodeConfig node,
         InetSocketAddress rpcBind,
@@ -38,7 +39,8 @@ public record AgentConfig(
         TlsFiles peer,
         AccessFiles access,
         TelemetryConfig telemetry,
-        Duration drainDelay) {
+        Duration drainDelay,
+        int maxLogCopies) {
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9._]{0,62}";
     private static final String CLUSTER = "[a-zA-Z][a-zA-Z0-9_-]{0,62}";
@@ -52,6 +54,30 @@ public record AgentConfig(
     /// @param model the Casbin model
     /// @param policy the rules
     public record AccessFiles(Path model, Path policy) {}
+
+    /// With the default of `max-log-copies`.
+    public AgentConfig(
+            NodeConfig node,
+            InetSocketAddress rpcBind,
+            AdminPlace admin,
+            Optional<InetSocketAddress> probeBind,
+            TlsFiles server,
+            TlsFiles peer,
+            AccessFiles access,
+            TelemetryConfig telemetry,
+            Duration drainDelay) {
+        this(
+                node,
+                rpcBind,
+                admin,
+                probeBind,
+                server,
+                peer,
+                access,
+                telemetry,
+                drainDelay,
+                SettingType.limit(Setting.MAX_LOG_COPIES.fallback()));
+    }
 
     /// The data directory.
     public Path data() {
@@ -79,7 +105,8 @@ public record AgentConfig(
                         settings.path(Setting.ACL_MODEL_FILE),
                         settings.path(Setting.ACL_POLICY_FILE)),
                 telemetry(settings),
-                atMost(settings, Setting.DRAIN_DELAY, MAX_DELAY));
+                atMost(settings, Setting.DRAIN_DELAY, MAX_DELAY),
+                SettingType.limit(settings.text(Setting.MAX_LOG_COPIES)));
     }
 
     private static NodeConfig node(Configuration settings, Addresses addresses) {

@@ -3,6 +3,7 @@ package proglog.agent;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.EOFException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +33,9 @@ import proglog.agent.v1.FileBegins;
 import proglog.consensus.Consensus;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.SnapshotCheck;
+import proglog.logs.v1.LogInfo;
 import proglog.security.Action;
+import proglog.security.Subject;
 import proglog.storage.DurableFiles;
 
 /// Streams a backup while the node keeps serving. For many threads.
@@ -48,10 +52,12 @@ final class BackupService extends AgentImplBase {
 
     private final Consensus<?> consensus;
     private final Path directory;
+    private final Optional<NamedBackups> named;
 
-    private BackupService(Consensus<?> consensus, Path directory) {
+    private BackupService(Consensus<?> consensus, Path directory, Optional<NamedBackups> named) {
         this.consensus = consensus;
         this.directory = directory;
+        this.named = named;
     }
 
     /// Serves backups of `directory`. Deletes temporary directories left by an earlier process.
@@ -61,7 +67,12 @@ final class BackupService extends AgentImplBase {
                 DurableFiles.deleteDirectory(folder);
             }
         }
-        return new BackupService(consensus, directory);
+        return new BackupService(consensus, directory, Optional.empty());
+    }
+
+    /// The same service, whose backups also hold the named logs.
+    BackupService with(NamedBackups logs) {
+        return new BackupService(consensus, directory, Optional.of(logs));
     }
 
     /// The permission each method needs: a backup contains all records, so it needs `consume`.
@@ -78,13 +89,18 @@ final class BackupService extends AgentImplBase {
         }
         var paced =
                 FlowControlledResponses.of((ServerCallStreamObserver<BackupResponse>) responses);
-        Thread.ofVirtual().name("backup").start(() -> answer(paced));
+        Optional<Subject> caller = Subject.current();
+        Thread.ofVirtual().name("backup").start(() -> answer(request, caller, paced));
     }
 
-    private void answer(FlowControlledResponses<BackupResponse> responses) {
+    private void answer(
+            BackupRequest request,
+            Optional<Subject> caller,
+            FlowControlledResponses<BackupResponse> responses) {
         try {
             await(consensus.barrier());
             await(consensus.snapshot());
+            List<LogInfo> others = named.map(logs -> logs.list(request, caller)).orElse(List.of());
             Path folder = Files.createTempDirectory(directory, FOLDER);
             int files;
             try {
@@ -93,11 +109,14 @@ final class BackupService extends AgentImplBase {
             } finally {
                 DurableFiles.deleteDirectory(folder);
             }
+            files += named.isPresent() ? named.get().send(others, responses) : 0;
             responses.send(
                     BackupResponse.newBuilder()
                             .setEnd(BackupEnds.newBuilder().setFiles(files))
                             .build());
             responses.complete();
+        } catch (StatusRuntimeException explained) {
+            responses.fail(explained.getStatus());
         } catch (CorruptLogException damage) {
             logger.error("a backup has found damage: {}", damage.getMessage());
             responses.fail(Status.DATA_LOSS.withDescription(advice(damage)));

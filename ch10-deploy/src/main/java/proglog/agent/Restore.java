@@ -2,12 +2,15 @@ package proglog.agent;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import proglog.Bytes;
 import proglog.consensus.EngineKind;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
 import proglog.consensus.jraft.NodeFiles.LastEntry;
 import proglog.consensus.positions.PositionCommand;
+import proglog.named.StoppedLogs;
 
 /// Restores and recovers a node that is not running. Immutable.
 ///
@@ -20,17 +23,16 @@ public record Restore(AgentConfig config) {
         requireJRaft();
         new DataDirectory(config.data()).prepare();
         BackupFile file = new BackupFile(backup);
-        var _ = new BackupCheck(backup).records();
+        String contents = new BackupCheck(backup).contents();
         NodeFiles files = new NodeFiles(config.data());
-        file.unpack(files.beginRestore());
-        Held held =
-                files.finishRestore(
-                        config.node().consensus(),
-                        config.node().clusterId(),
-                        List.of(PositionCommand.newLogId()));
-        return "restored the records %s into %s, node '%s' of cluster '%s'"
+        Path incoming = files.beginRestore();
+        file.unpack(incoming);
+        List<Bytes> commands = new ArrayList<>(NamedBackups.restore(incoming, namedLogs()));
+        commands.add(PositionCommand.newLogId());
+        var _ = files.finishRestore(config.node().consensus(), config.node().clusterId(), commands);
+        return "restored %s into %s, node '%s' of cluster '%s'"
                 .formatted(
-                        held.offsets(),
+                        contents,
                         config.data(),
                         config.node().self().name(),
                         config.node().clusterId());
@@ -43,7 +45,7 @@ public record Restore(AgentConfig config) {
         NodeFiles files = new NodeFiles(config.data());
         String former = files.clusterId();
         String next = nextId(former);
-        Held held = files.recover(config.node().consensus(), next);
+        Held held = files.recover(config.node().consensus(), next, namedLogs().afterRecovery());
         return "node '%s' is the only voter of cluster '%s' (formerly '%s'), with the records %s"
                 .formatted(config.node().self().name(), next, former, held.offsets());
     }
@@ -71,6 +73,10 @@ public record Restore(AgentConfig config) {
         return dash > 0 && number.matches("\\d{1,8}")
                 ? former.substring(0, dash + 1) + (Integer.parseInt(number) + 1)
                 : former + "-2";
+    }
+
+    private StoppedLogs namedLogs() {
+        return new StoppedLogs(config.node().consensus());
     }
 
     private void requireJRaft() throws IOException {

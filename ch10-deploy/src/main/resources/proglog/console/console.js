@@ -1,9 +1,10 @@
 // The page shows the events of one console. If that console fails, it switches to another one of the cluster.
 // Values come from clients, so they are inserted as text, never as markup.
-import { $, at, base, bytes, clock, home, make, seconds, size, switchTo, text, whole } from './page.js';
+import { $, at, base, bytes, chosen, clock, home, make, seconds, size, switchTo, text, whole } from './page.js';
 import { isHeld, item } from './records.js';
 import { settings } from './consumers.js';
 import './forms.js';
+import './logs.js';
 
 const root = document.documentElement;
 const callable = new Set([home, ...root.dataset.consoles.split(' ').filter(Boolean)]);
@@ -387,6 +388,7 @@ function drawPace() {
 // ---- records
 
 function drawTail() {
+  if (chosen) return;
   const list = $('tail');
   const own = state.nodes.find((node) => node.name === state.self).status;
   text($('range'), own.next > own.first ? `${whole.format(own.first)} to ${whole.format(own.next - 1)} on ${state.self}` : 'none yet');
@@ -404,6 +406,11 @@ function drawTail() {
   list.prepend(...items);
   while (list.children.length > state.records.length) list.lastElementChild.remove();
 }
+
+document.addEventListener('chosen', () => {
+  $('tail').replaceChildren();
+  if (state) drawTail();
+});
 
 // ---- events
 

@@ -1,19 +1,14 @@
 // The positions of consumers, and the settings of nodes.
-import { $, ask, make, report, text, whole } from './page.js';
+import { $, ask, chosen, report, route, row, text, whole } from './page.js';
 
 const PAUSE = 3000; // milliseconds between two looks at the positions
-
-function row(...cells) {
-  const line = make('tr');
-  cells.forEach((cell, i) => line.append(make(i ? 'td' : 'th', '', cell)));
-  line.firstElementChild.scope = 'row';
-  return line;
-}
 
 async function positions() {
   if (document.visibilityState === 'visible') {
     await report($('positions-about'), async () => {
-      const all = await (await ask('/console/positions')).json();
+      const log = chosen;
+      const all = await (await ask(route('positions'))).json();
+      if (log !== chosen) return $('positions-about').textContent;
       if (!all.isKnown) return 'unknown until there is a leader';
       const lines = all.consumers.map((one) => row(one.name, whole.format(one.position), whole.format(one.lag)));
       lines.forEach((line, i) => line.lastElementChild.classList.toggle('behind', all.consumers[i].lag > 0));
@@ -23,8 +18,14 @@ async function positions() {
       return all.count > lines.length ? `${lines.length} of ${whole.format(all.count)}, those that lag most` : '';
     });
   }
-  setTimeout(positions, PAUSE);
 }
+
+async function watch() {
+  await positions();
+  setTimeout(watch, PAUSE);
+}
+
+document.addEventListener('chosen', positions);
 
 // ---- settings
 
@@ -48,4 +49,4 @@ export async function settings(node) {
   });
 }
 
-positions();
+watch();

@@ -1,5 +1,5 @@
 // The forms that append records, and look for some.
-import { $, ask, report, save, text, whole } from './page.js';
+import { $, ask, report, route, save, text, whole } from './page.js';
 import { item } from './records.js';
 
 const LARGEST = 100; // records in one answer
@@ -13,7 +13,7 @@ $('produce').addEventListener('submit', async (event) => {
   await report($('produced'), async () => {
     const body = JSON.stringify({ value: $('value').value, copies: Number($('copies').value) });
     const headers = { 'content-type': 'application/json' };
-    const done = await (await ask('/console/records', { method: 'POST', headers, body })).json();
+    const done = await (await ask(route('records'), { method: 'POST', headers, body })).json();
     $('value').select();
     const one = `offset ${whole.format(done.first)}`;
     const all = `offsets ${whole.format(done.first)} to ${whole.format(done.next - 1)}`;
@@ -47,6 +47,15 @@ $('more').addEventListener('click', () => {
   else search(rest);
 });
 
+document.addEventListener('chosen', () => {
+  searches++;
+  found = [];
+  $('found').replaceChildren();
+  offer('');
+  text($('consumed'), '');
+  text($('produced'), '');
+});
+
 function stop() {
   searches++;
   offer('more');
@@ -68,7 +77,7 @@ async function search(query) {
   await report($('consumed'), async () => {
     let page;
     do {
-      const answer = await ask('/console/records?' + new URLSearchParams({ ...query, count: missing }));
+      const answer = await ask(route('records?') + new URLSearchParams({ ...query, count: missing }));
       page = await answer.json();
       if (own !== searches) return $('consumed').textContent;
       found.push(...page.records.map((one) => one.offset));
@@ -96,7 +105,7 @@ $('download').addEventListener('click', () =>
     const parts = [];
     for (let at = 0; at < found.length; at += LARGEST) {
       const query = new URLSearchParams(found.slice(at, at + LARGEST).map((offset) => ['offset', offset]));
-      parts.push(await (await ask('/console/download?' + query)).blob());
+      parts.push(await (await ask(route('download?') + query)).blob());
     }
     save('records.jsonl', parts);
     return `saved ${whole.format(found.length)} records`;

@@ -8,6 +8,16 @@ export function switchTo(host) {
   at = host;
 }
 
+export let chosen = ''; // the named log whose records and consumers are shown; empty: the default log
+
+export function choose(name) {
+  chosen = name;
+  document.dispatchEvent(new Event('chosen'));
+}
+
+// The path of a route of the chosen log.
+export const route = (name) => (chosen ? `/console/logs/${chosen}/${name}` : `/console/${name}`);
+
 export const base = (host) => (host === home ? '' : location.protocol + '//' + host);
 
 export function text(element, value) {
@@ -19,6 +29,13 @@ export function make(tag, className, value) {
   if (className) element.className = className;
   if (value !== undefined) element.textContent = value;
   return element;
+}
+
+export function row(...cells) {
+  const line = make('tr');
+  cells.forEach((cell, i) => line.appendChild(make(i ? 'td' : 'th')).append(cell));
+  line.firstElementChild.scope = 'row';
+  return line;
 }
 
 export const whole = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });

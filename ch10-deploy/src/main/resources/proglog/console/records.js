@@ -1,5 +1,5 @@
 // Records in lists, and one of them in full.
-import { $, ask, bytes, clock, dayAndClock, make, report, save, size, text, whole } from './page.js';
+import { $, ask, bytes, clock, dayAndClock, make, report, route, save, size, text, whole } from './page.js';
 import { layOut } from './layout.js';
 
 const shown = new WeakMap(); // the record of each list item
@@ -12,6 +12,7 @@ export function item(one) {
   offset.title = 'Show this record in full';
   const value = make('code', one.isText ? '' : 'hex', one.value + (one.isCut ? ' …' : ''));
   if (one.bytes === 0) value.append(make('em', '', 'empty'));
+  if (one.key !== undefined) value.prepend(make('b', 'key', one.key));
   const [count, unit] = bytes(one.bytes);
   entry.append(offset, value, make('span', 'quiet', `${count} ${unit} · ${clock(one.at)}`));
   shown.set(entry, one);
@@ -33,12 +34,14 @@ async function show(one) {
   value = null;
   text($('record-title'), `Record ${whole.format(one.offset)}`);
   text($('record-value'), '');
+  const lines = [...(one.key === undefined ? [] : [`key: ${one.key}`]), ...(one.headers || [])];
+  $('record-headers').replaceChildren(...lines.map((line) => make('li', '', line)));
   $('record-save').disabled = true;
   const about = `${size(one.bytes)}, appended ${dayAndClock(one.at)}`;
   text($('record-about'), about);
   if (!sheet.open) sheet.showModal();
   await report($('record-about'), async () => {
-    const answer = await ask(`/console/value?offset=${one.offset}`);
+    const answer = await ask(route(`value?offset=${one.offset}`));
     const found = new Uint8Array(await answer.arrayBuffer());
     if (open !== one) return $('record-about').textContent; // another one was chosen meanwhile
     value = found;

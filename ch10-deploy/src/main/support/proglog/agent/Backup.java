@@ -8,7 +8,6 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import proglog.CommitLogException;
 import proglog.agent.v1.BackupResponse;
-import proglog.consensus.jraft.SnapshotCheck;
 import proglog.grpc.Reasons;
 
 /// Writes a backup of a running cluster, and checks one. Every entry is checked as it arrives, so a
@@ -35,13 +34,12 @@ public final class Backup {
 
     /// Reads all of `file`, and fails unless it can be restored. Returns a one-line summary.
     public static String verify(Path file) throws IOException {
-        return "%s can be restored: it has the records %s"
-                .formatted(file, new BackupCheck(file).records());
+        return "%s can be restored: it has %s".formatted(file, new BackupCheck(file).contents());
     }
 
     private static BackupFile.Content receive(Channel channel, BackupWriter writer)
             throws IOException {
-        SnapshotCheck check = new SnapshotCheck();
+        BackupContents check = new BackupContents();
         try (BackupParts parts = BackupParts.request(channel)) {
             BackupResponse part = parts.next();
             for (; !part.hasEnd(); part = parts.next()) {

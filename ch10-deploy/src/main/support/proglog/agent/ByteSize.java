@@ -10,7 +10,7 @@ import proglog.grpc.WholeNumbers;
 /// Reads a number of bytes: `1048576`, `64MiB`, `1.5 GiB`, `64Mi`, or `10GB` in powers of 1,000.
 ///
 /// `10G` is refused: Java reads it in powers of 1,024, Kubernetes in powers of 1,000.
-final class ByteSize {
+public final class ByteSize {
 
     private static final Pattern FORM =
             Pattern.compile("([\\d,_]{1,25})(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
@@ -20,7 +20,7 @@ final class ByteSize {
 
     /// Throws an `IllegalArgumentException` if `text` is no size, an `ArithmeticException` if it is
     /// too large.
-    static long parse(String text) {
+    public static long parse(String text) {
         Matcher parts = FORM.matcher(text.toLowerCase(Locale.ROOT));
         if (!parts.matches()) {
             throw new IllegalArgumentException("'%s' is not a number of bytes".formatted(text));

@@ -23,6 +23,8 @@ public enum SettingType {
     ANY_PORT("<port>", "a port from 0 to 65535"),
     /// A number of nodes.
     COUNT("<n>", "a number from 1 to 99"),
+    /// How many of something there may be.
+    LIMIT("<n>", "a number from 1 to 999"),
     /// A number of bytes.
     BYTES("<bytes>", "a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"),
     /// A length of time.
@@ -85,6 +87,7 @@ public enum SettingType {
             case PORT -> port(text, 1);
             case ANY_PORT -> port(text, 0);
             case COUNT -> count(text);
+            case LIMIT -> limit(text);
             case BYTES -> bytes(text);
             case TIME -> time(text);
             case TIMEOUT -> timeout(text);
@@ -105,6 +108,11 @@ public enum SettingType {
 
     static int count(String text) {
         require(text.matches("[1-9]\\d?"));
+        return Integer.parseInt(text);
+    }
+
+    static int limit(String text) {
+        require(text.matches("[1-9]\\d{0,2}"));
         return Integer.parseInt(text);
     }
 

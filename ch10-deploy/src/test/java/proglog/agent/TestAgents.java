@@ -31,11 +31,11 @@ import proglog.grpc.RemoteLog;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
-/// Agents in one process, on the loopback address, with certificates and the access list of chapter
-/// 5. For one thread only.
+/// Agents in one process, on the loopback address, with certificates and the supplied access list.
+/// For one thread only.
 final class TestAgents implements AutoCloseable {
 
-    private static final Path ACL = Path.of("..", "ch05-security", "acl");
+    private static final Path ACL = Path.of("logs", "acl");
 
     private final Path folder;
     private final TestCertificates certificates;

@@ -16,6 +16,7 @@ import proglog.InMemoryLog;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
 import proglog.SettableClock;
+import proglog.grpc.ShownRecord;
 import proglog.http.Request;
 
 /// What the page finds in a log of ten records, one an hour: `r0` at midnight to `r9` at 09:00.
@@ -23,7 +24,7 @@ final class RecordSearchTest {
 
     private final SettableClock clock = new SettableClock();
     private final InMemoryLog log = new InMemoryLog(clock);
-    private final RecordSearch search = new RecordSearch(log);
+    private final RecordSearch search = new RecordSearch(log, ShownRecord::of);
 
     @BeforeEach
     void append() {

@@ -1,0 +1,104 @@
+package proglog.cli;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import proglog.OffsetRange;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
+
+/// Prints the state of named logs.
+final class LogTables {
+
+    private static final List<String> UNITS =
+            List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+
+    private LogTables() {}
+
+    /// A row for each log.
+    static Table list(List<LogInfo> logs) {
+        Table table = new Table("log", "offsets", "size", "leader", "copies");
+        for (LogInfo log : logs) {
+            table.add(
+                    List.of(
+                            log.getName(),
+                            offsets(log).toString(),
+                            size(log.getBytes()),
+                            log.getLeader().isEmpty() ? "none" : log.getLeader(),
+                            log.getCopiesList().stream()
+                                    .map(LogTables::brief)
+                                    .collect(Collectors.joining(", "))));
+        }
+        return table;
+    }
+
+    private static String brief(CopyInfo copy) {
+        if (copy.getRole() != CopyInfo.Role.ROLE_VOTER) {
+            return "%s (%s)".formatted(copy.getNode(), role(copy));
+        }
+        return copy.getNode() + (copy.getProblem().isEmpty() ? "" : " (not working)");
+    }
+
+    /// All about one log, with a row for each copy.
+    static void print(LogInfo log, PrintWriter out) {
+        Table facts = new Table("log", log.getName());
+        facts.add(List.of("offsets", offsets(log).toString()));
+        facts.add(List.of("size", size(log.getBytes())));
+        facts.add(List.of("keeps", kept(log)));
+        facts.add(List.of("files", "logs/" + HexFormat.of().toHexDigits(log.getId())));
+        facts.print(out);
+        out.println();
+        Table copies = new Table("node", "role", "next", "problem");
+        for (CopyInfo copy : log.getCopiesList()) {
+            copies.add(
+                    List.of(
+                            copy.getNode(),
+                            copy.getNode().equals(log.getLeader()) ? "leader" : role(copy),
+                            copy.getProblem().isEmpty() ? String.valueOf(copy.getNext()) : "-",
+                            copy.getProblem()));
+        }
+        copies.print(out);
+    }
+
+    private static String role(CopyInfo copy) {
+        return switch (copy.getRole()) {
+            case ROLE_JOINING -> "joining";
+            case ROLE_LEAVING -> "leaving";
+            default -> "follower";
+        };
+    }
+
+    static OffsetRange offsets(LogInfo log) {
+        return new OffsetRange(log.getFirst(), log.getNext());
+    }
+
+    /// What its retention keeps.
+    static String kept(LogInfo log) {
+        List<String> limits = new ArrayList<>();
+        if (log.getRetention().getBytes() != 0) {
+            limits.add("up to " + size(log.getRetention().getBytes()));
+        }
+        if (log.getRetention().getAgeMillis() != 0) {
+            limits.add("for " + time(Duration.ofMillis(log.getRetention().getAgeMillis())));
+        }
+        return limits.isEmpty() ? "all records" : "records " + String.join(", and ", limits);
+    }
+
+    private static String time(Duration time) {
+        return time.equals(Duration.ofDays(time.toDays()))
+                ? time.toDays() + "d"
+                : time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+
+    private static String size(long bytes) {
+        int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10;
+        return String.format(Locale.ROOT, "%.1f", bytes / Math.pow(1024, unit))
+                        .replaceFirst("\\.0$", "")
+                + " "
+                + UNITS.get(unit);
+    }
+}

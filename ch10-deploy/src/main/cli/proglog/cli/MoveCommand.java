@@ -1,0 +1,158 @@
+package proglog.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.OutcomeUnknownException;
+import proglog.StandardOutput;
+import proglog.loadbalance.Logs;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogInfo;
+
+/// `proglog log move`: moves copies of named logs off a node, one after the other.
+@Command(
+        name = "move",
+        mixinStandardHelpOptions = true,
+        description =
+                "Moves copies off a node, which may be down for good. A new copy gets all records"
+                    + " before the old one is deleted, and the log takes appends meanwhile. If the"
+                    + " command is interrupted, the move that has begun goes on; repeat it for the"
+                    + " rest.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:the node has none of these copies any more",
+            "1:the cluster cannot be reached, or no other node has room",
+            "2:wrong usage, no such log or node",
+            "3:a move has begun and makes no progress",
+            "4:not permitted"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./proglog log move orders --from n0 --to n3",
+            "  ./proglog log move --from n0"
+        })
+final class MoveCommand extends ClientCommand {
+
+    private static final Duration PERIOD = Duration.ofMillis(200);
+    private static final Duration NOTE_PERIOD = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(30); // a snapshot shows no progress
+    private static final Duration WITHOUT_LEADER = Duration.ofMinutes(1);
+
+    @Parameters(
+            paramLabel = "<name>",
+            description = "The logs. Default: all with a copy on the node.")
+    private List<String> names = List.of();
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "<node>",
+            description = "The node to leave.")
+    private String from = "";
+
+    @Option(
+            names = "--to",
+            paramLabel = "<node>",
+            description = "The node for the new copies. Default: for each, one with the fewest.")
+    private Optional<String> to = Optional.empty();
+
+    MoveCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    int run(ClusterConnection cluster) throws IOException {
+        Logs logs = cluster.cluster().logs();
+        List<LogInfo> asked =
+                names.isEmpty() ? all(logs) : names.stream().map(logs::describe).toList();
+        List<LogInfo> there = asked.stream().filter(this::hasCopy).toList();
+        if (there.isEmpty()) {
+            note(
+                    "'%s' has no copy of %s"
+                            .formatted(
+                                    from, names.isEmpty() ? "any log" : String.join(", ", names)));
+        }
+        for (LogInfo log : there) {
+            LogInfo moved = await(logs, logs.move(log.getName(), from, to));
+            out().println(
+                            "%s is on %s"
+                                    .formatted(
+                                            log.getName(),
+                                            moved.getCopiesList().stream()
+                                                    .map(CopyInfo::getNode)
+                                                    .collect(Collectors.joining(", "))));
+            StandardOutput.requireWritten(out());
+        }
+        return ExitCode.OK;
+    }
+
+    private static List<LogInfo> all(Logs logs) throws IOException {
+        ListLogsResponse all = logs.list();
+        if (all.getHidden() > 0) {
+            throw new IOException(
+                    "the client has no right on %s of the logs: name those to move"
+                            .formatted(all.getHidden()));
+        }
+        return all.getLogsList();
+    }
+
+    private boolean hasCopy(LogInfo log) {
+        return log.getCopiesList().stream().anyMatch(copy -> copy.getNode().equals(from));
+    }
+
+    private LogInfo await(Logs logs, LogInfo begun) {
+        LogInfo log = begun;
+        Deadline progress = Deadline.after(PATIENCE);
+        Deadline leader = Deadline.after(WITHOUT_LEADER);
+        Deadline nextNote = Deadline.after(NOTE_PERIOD);
+        while (hasCopy(log)) {
+            if (!progress.pause(PERIOD) || leader.hasPassed()) {
+                throw new OutcomeUnknownException(
+                        "the move of '%1$s' has begun, but %2$s; see ./proglog log describe %1$s"
+                                .formatted(
+                                        log.getName(),
+                                        leader.hasPassed()
+                                                ? "the log has no leader"
+                                                : "makes no progress"));
+            }
+            long before = copied(log);
+            log = describe(logs, log.getName());
+            progress = copied(log) == before ? progress : Deadline.after(PATIENCE);
+            leader = log.getLeader().isEmpty() ? leader : Deadline.after(WITHOUT_LEADER);
+            if (nextNote.hasPassed()) {
+                nextNote = Deadline.after(NOTE_PERIOD);
+                note(
+                        "%s: the new copy is at offset %s of %s"
+                                .formatted(log.getName(), copied(log), log.getNext()));
+            }
+        }
+        return log;
+    }
+
+    private static LogInfo describe(Logs logs, String name) {
+        try {
+            return logs.describe(name);
+        } catch (CommitLogException failure) {
+            throw new OutcomeUnknownException(
+                    "the move of '%s' has begun, but: %s".formatted(name, failure.getMessage()),
+                    failure);
+        }
+    }
+
+    private static long copied(LogInfo log) {
+        return log.getCopiesList().stream()
+                .filter(copy -> copy.getRole() == CopyInfo.Role.ROLE_JOINING)
+                .mapToLong(CopyInfo::getNext)
+                .min()
+                .orElse(log.getNext());
+    }
+}

@@ -1,0 +1,280 @@
+package proglog.cli;
+
+import io.grpc.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import proglog.StandardOutput;
+import proglog.agent.ByteSize;
+import proglog.agent.SettingType;
+import proglog.grpc.TimeSpan;
+import proglog.loadbalance.Logs;
+import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.Retention;
+
+/// The commands of `proglog log` that manage the named logs of a cluster.
+final class NamedLogCommands {
+
+    private static final String EXAMPLES = "%nExamples:%n";
+
+    private NamedLogCommands() {}
+
+    /// Adds them to `log`, which has chapter 3's commands for files.
+    static CommandLine addTo(CommandLine log, CommandContext context) {
+        log.getCommandSpec()
+                .usageMessage()
+                .description(
+                        "Manages the named logs of a cluster, and examines the files of any log.")
+                .synopsisSubcommandLabel("<command>")
+                .footer(
+                        "%ndump and verify only read files. They work on damaged logs and on logs"
+                                + " in use.");
+        return log.addSubcommand(new Create(context))
+                .addSubcommand(new ListAll(context))
+                .addSubcommand(new Describe(context))
+                .addSubcommand(new Configure(context))
+                .addSubcommand(new Delete(context))
+                .addSubcommand(new MoveCommand(context))
+                .addSubcommand(new Recover(context));
+    }
+
+    private abstract static class OfOneLog extends ClientCommand {
+
+        @Parameters(paramLabel = "<name>", description = "The name of the log.")
+        private String name = "";
+
+        OfOneLog(CommandContext context) {
+            super(context);
+        }
+
+        abstract void run(Logs logs, String log) throws IOException;
+
+        @Override
+        final int run(ClusterConnection cluster) throws IOException {
+            run(cluster.cluster().logs(), name);
+            StandardOutput.requireWritten(out());
+            return ExitCode.OK;
+        }
+    }
+
+    private static final class RetentionOptions {
+
+        @Option(
+                names = "--retain-bytes",
+                paramLabel = "<bytes>",
+                description = "Delete the oldest records above this size, such as 10GiB; 0: never.")
+        private Optional<String> bytes = Optional.empty();
+
+        @Option(
+                names = "--retain-age",
+                paramLabel = "<time>",
+                description = "Delete records that are older, such as 7d; 0: never.")
+        private Optional<String> age = Optional.empty();
+
+        Retention retention() {
+            Retention.Builder retention = Retention.newBuilder();
+            bytes.map(text -> ByteSize.parse(valid("--retain-bytes", text, SettingType.BYTES)))
+                    .ifPresent(retention::setBytes);
+            age.map(text ->
+                            TimeSpan.find(valid("--retain-age", text, SettingType.TIME))
+                                    .orElse(Duration.ZERO))
+                    .ifPresent(time ->
+                            retention.setAgeMillis(
+                                    time.plusNanos(999_999).toMillis())); // 0 is no limit
+            return retention.build();
+        }
+
+        private static String valid(String option, String text, SettingType type) {
+            if (!type.accepts(text)) {
+                throw new IllegalArgumentException(
+                        "%s must be %s, not '%s'".formatted(option, type.expected(), text));
+            }
+            return text;
+        }
+    }
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Creates a log with three copies, and returns when it takes appends. Its"
+                            + " retention is that of the nodes' settings, unless an option says"
+                            + " otherwise.",
+            footerHeading = EXAMPLES,
+            footer = {
+                "  ./proglog log create orders",
+                "  ./proglog log create clicks --retain-age 7d --if-absent"
+            })
+    private static final class Create extends OfOneLog {
+
+        @Mixin private RetentionOptions options = new RetentionOptions();
+
+        @Option(
+                names = "--if-absent",
+                description = "Leave a log of that name as it is, and succeed.")
+        private boolean mayExist;
+
+        Create(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(Logs logs, String log) {
+            try {
+                var _ = logs.create(log, options.retention());
+            } catch (IllegalArgumentException refused) {
+                if (!mayExist
+                        || Status.fromThrowable(refused).getCode() != Status.Code.ALREADY_EXISTS) {
+                    throw refused;
+                }
+            }
+            LogTables.print(logs.describe(log), out());
+        }
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Lists the named logs on which the client has any right.",
+            footerHeading = EXAMPLES,
+            footer = "  ./proglog log list")
+    private static final class ListAll extends ClientCommand {
+
+        ListAll(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        int run(ClusterConnection cluster) throws IOException {
+            ListLogsResponse all = cluster.cluster().logs().list();
+            LogTables.list(all.getLogsList()).print(out());
+            StandardOutput.requireWritten(out());
+            if (all.getHidden() > 0) {
+                note("the client has no right on %s more".formatted(all.getHidden()));
+            } else if (all.getLogsCount() == 0) {
+                note("there is only the default log; to add one: ./proglog log create <name>");
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "describe",
+            mixinStandardHelpOptions = true,
+            description = "Prints the offsets, the retention and the copies of a log.",
+            footerHeading = EXAMPLES,
+            footer = "  ./proglog log describe orders")
+    private static final class Describe extends OfOneLog {
+
+        Describe(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(Logs logs, String log) {
+            LogTables.print(logs.describe(log), out());
+        }
+    }
+
+    @Command(
+            name = "configure",
+            mixinStandardHelpOptions = true,
+            description = "Changes the retention of a log. Its appends pause for an election.",
+            footerHeading = EXAMPLES,
+            footer = "  ./proglog log configure clicks --retain-bytes 10GiB")
+    private static final class Configure extends OfOneLog {
+
+        @Mixin private RetentionOptions options = new RetentionOptions();
+
+        Configure(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(Logs logs, String log) {
+            if (options.retention().equals(Retention.getDefaultInstance())) {
+                throw new IllegalArgumentException(
+                        "say what to change: --retain-bytes or --retain-age");
+            }
+            out().println(
+                            "%s keeps %s"
+                                    .formatted(
+                                            log,
+                                            LogTables.kept(
+                                                    logs.configure(log, options.retention()))));
+        }
+    }
+
+    @Command(
+            name = "delete",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Deletes a log with its records and positions. One with records needs --yes.",
+            footerHeading = EXAMPLES,
+            footer = "  ./proglog log delete clicks --yes")
+    private static final class Delete extends OfOneLog {
+
+        @Option(names = "--yes", description = "Delete it although it has records, or may have.")
+        private boolean isConfirmed;
+
+        Delete(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(Logs logs, String log) throws IOException {
+            LogInfo state = logs.describe(log);
+            if (!isConfirmed
+                    && (state.getNext() > state.getFirst() || state.getLeader().isEmpty())) {
+                throw new IOException(
+                        "'%s' %s; to delete it for good, add --yes"
+                                .formatted(
+                                        log,
+                                        state.getLeader().isEmpty()
+                                                ? "has no leader that could count its records"
+                                                : "has the records " + LogTables.offsets(state)));
+            }
+            logs.delete(log);
+            out().println("deleted " + log);
+        }
+    }
+
+    @Command(
+            name = "recover",
+            mixinStandardHelpOptions = true,
+            description =
+                    "For a log that has lost all copies but one for good, in a cluster that has its"
+                            + " majority: goes on with that copy, and gives it two new ones."
+                            + " Acknowledged records that it lacks are lost.",
+            footerHeading = EXAMPLES,
+            footer = "  ./proglog log recover orders --yes")
+    private static final class Recover extends OfOneLog {
+
+        @Option(names = "--yes", description = "Make the change.")
+        private boolean isConfirmed;
+
+        Recover(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(Logs logs, String log) throws IOException {
+            if (!isConfirmed) {
+                LogTables.print(logs.describe(log), out());
+                throw new IOException(
+                        "acknowledged records that the last copy lacks would be lost; confirm with"
+                                + " --yes");
+            }
+            out().println(
+                            "%s goes on from its copy on %s"
+                                    .formatted(log, logs.recover(log).getCopies(0).getNode()));
+        }
+    }
+}

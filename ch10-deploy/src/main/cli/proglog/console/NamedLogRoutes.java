@@ -1,0 +1,120 @@
+package proglog.console;
+
+import io.grpc.Channel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import proglog.CommitLog;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.grpc.RemoteLog;
+import proglog.http.Filter;
+import proglog.http.Handler;
+import proglog.http.Request;
+import proglog.http.Response;
+import proglog.loadbalance.ConsumerOffsets;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
+import proglog.named.NamedLogs;
+import proglog.observability.AdminServer;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.security.Subject;
+
+/// `/console/logs` lists the named logs. Below `/console/logs/NAME/` each has the routes that
+/// [ConsoleRoutes] has for the records and positions of the default log. For many threads.
+record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
+
+    private static final String LIST = "/console/logs";
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /// @param note empty for a copy that votes and works
+    private record Copy(String node, String note) {}
+
+    /// @param leader empty while there is none
+    private record Log(
+            String name, String leader, List<Copy> copies, long first, long next, long bytes) {}
+
+    /// @param isKnown false while the cluster has no majority to ask
+    private record Logs(boolean isKnown, List<Log> logs) {}
+
+    /// The list of a node without named logs.
+    static Response none() {
+        return ConsoleJson.answer(new Logs(true, List.of()));
+    }
+
+    void addTo(AdminServer admin, Filter guard) {
+        Handler ofLog = guard.before(request -> LogResponses.respond(() -> ofLog(request)));
+        Handler options = guard.before(_ -> Response.empty(204).with("allow", "GET, HEAD, POST"));
+        admin.route(LIST, guard.before(this::list));
+        admin.route(LIST + "/", Map.of("GET", ofLog, "POST", ofLog, "OPTIONS", options));
+    }
+
+    private Response list(Request request) {
+        if (!logs.isInUse()) {
+            return none();
+        }
+        try {
+            List<Log> shown =
+                    logs.list(Deadline.after(TIMEOUT)).stream()
+                            .filter(log -> mayRead(request, log))
+                            .map(NamedLogRoutes::shown)
+                            .toList();
+            return ConsoleJson.answer(new Logs(true, shown));
+        } catch (LogUnavailableException _) {
+            return ConsoleJson.answer(new Logs(false, List.of()));
+        }
+    }
+
+    // The gate admits a request without a certificate only from a trusted user of this machine.
+    private boolean mayRead(Request request, LogInfo log) {
+        return request.caller().certificate().flatMap(Subject::of).stream()
+                .allMatch(subject ->
+                        rules.permits(subject, Authorizer.LOGS + log.getName(), Action.CONSUME));
+    }
+
+    private static Log shown(LogInfo log) {
+        return new Log(
+                log.getName(),
+                log.getLeader(),
+                log.getCopiesList().stream()
+                        .map(copy -> new Copy(copy.getNode(), note(copy)))
+                        .toList(),
+                log.getFirst(),
+                log.getNext(),
+                log.getBytes());
+    }
+
+    private static String note(CopyInfo copy) {
+        return switch (copy.getRole()) {
+            case ROLE_JOINING -> "joins";
+            case ROLE_LEAVING -> "leaves";
+            default -> copy.getProblem();
+        };
+    }
+
+    // A RemoteLog holds nothing but its open calls, and a download goes on after this method.
+    private Response ofLog(Request request) {
+        String[] parts = request.path().substring(LIST.length() + 1).split("/", 2);
+        boolean appends = request.method().equals("POST");
+        Optional<Channel> copy = logs.channel(parts[0], !appends, Deadline.after(TIMEOUT));
+        if (copy.isEmpty()) {
+            return Response.error(404, "there is no such log");
+        }
+        CommitLog log = new RemoteLog(copy.get());
+        String name = parts.length == 1 ? "" : parts[1];
+        if (appends) {
+            return name.equals("records")
+                    ? new AppendRoute(log).append(request)
+                    : Response.error(405, "this path allows GET, HEAD").with("allow", "GET, HEAD");
+        }
+        return name.equals("positions")
+                ? new PositionsRoute(_ -> new ConsumerOffsets(copy.get()).all(), log).read(request)
+                : new RecordRoutes(log, NamedLogs::opened, permits)
+                        .byName()
+                        .getOrDefault(
+                                name, _ -> Response.error(404, "there is nothing at this path"))
+                        .handle(request);
+    }
+}

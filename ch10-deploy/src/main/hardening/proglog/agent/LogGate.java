@@ -1,0 +1,39 @@
+package proglog.agent;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import proglog.http.Filter;
+import proglog.http.Handler;
+import proglog.http.Request;
+import proglog.http.Response;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.security.Subject;
+
+/// An [AdminGate] that asks for the rights on a named log where a path names one. Immutable, for
+/// many threads.
+record LogGate(Authorizer rules, boolean isOpen) implements Filter {
+
+    private static final Pattern OF_A_LOG = Pattern.compile("(?:/console)?/logs/([^/]*)");
+
+    @Override
+    public Response apply(Request request, Handler next) {
+        Matcher path = OF_A_LOG.matcher(request.path());
+        Authorizer asked =
+                path.lookingAt() ? new About(rules, Authorizer.LOGS + path.group(1)) : rules;
+        return new AdminGate(asked, isOpen).apply(request, next);
+    }
+
+    private record About(Authorizer rules, String log) implements Authorizer {
+
+        @Override
+        public boolean permits(Subject subject, String object, Action action) {
+            return rules.permits(subject, log, action);
+        }
+
+        @Override
+        public long generation() {
+            return rules.generation();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+// The list of named logs, and the last records of the chosen one.
+import { $, ask, choose, chosen, make, report, route, row, size, text, whole } from './page.js';
+import { isHeld, item } from './records.js';
+
+const PAUSE = 2000; // milliseconds between two looks at the logs
+const TAIL = 12; // records
+
+let logs = [];
+let drawn = '';
+
+function line(name, ...cells) {
+  const button = make('button', '', name || 'the default log');
+  button.type = 'button';
+  button.dataset.log = name;
+  button.setAttribute('aria-pressed', String(name === chosen));
+  return row(button, ...cells);
+}
+
+function copies(log) {
+  const cell = make('span', log.copies.some((one) => one.note) ? 'behind' : '');
+  text(cell, log.copies.map((one) => one.node + (one.note ? ` (${one.note})` : '')).join(', '));
+  return cell;
+}
+
+function draw() {
+  const key = chosen + JSON.stringify(logs);
+  if (key === drawn) return;
+  drawn = key;
+  const focused = document.activeElement.dataset.log;
+  $('named').hidden = logs.length === 0;
+  $('logs').tBodies[0].replaceChildren(
+    line('', '', 'on every node', '', ''),
+    ...logs.map((log) =>
+      line(log.name, log.leader || make('span', 'behind', 'none'), copies(log), whole.format(log.next - log.first), size(log.bytes)),
+    ),
+  );
+  [...$('logs').querySelectorAll('button')].find((one) => one.dataset.log === focused)?.focus({ preventScroll: true });
+}
+
+async function tail(log) {
+  const newest = Number($('tail').firstElementChild?.dataset.offset ?? -1);
+  const isEmpty = log.next === log.first;
+  text($('range'), isEmpty ? `none yet in ${log.name}` : `${whole.format(log.first)} to ${whole.format(log.next - 1)} of ${log.name}`);
+  if (isEmpty || !log.leader || newest === log.next - 1 || (newest >= 0 && isHeld($('tail')))) return;
+  const query = new URLSearchParams({ from: Math.max(log.first, log.next - TAIL), count: TAIL, fresh: true });
+  const page = await (await ask(route('records?') + query)).json();
+  if (chosen === log.name) $('tail').replaceChildren(...page.records.reverse().map(item));
+}
+
+function look() {
+  return report($('logs-about'), async () => {
+    const all = await (await ask('/console/logs')).json();
+    if (!all.isKnown) return 'unknown until there is a leader';
+    logs = all.logs;
+    const log = logs.find((one) => one.name === chosen);
+    if (chosen && !log) choose(''); // it was deleted
+    draw();
+    if (log) await tail(log);
+    return '';
+  });
+}
+
+async function watch() {
+  if (document.visibilityState === 'visible') await look();
+  setTimeout(watch, PAUSE);
+}
+
+$('logs').addEventListener('click', (event) => {
+  const button = event.target.closest('tr')?.querySelector('button');
+  if (!button) return;
+  choose(button.dataset.log);
+  draw();
+  look();
+});
+
+watch();

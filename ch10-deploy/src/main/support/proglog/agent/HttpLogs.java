@@ -1,0 +1,93 @@
+package proglog.agent;
+
+import io.grpc.Channel;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import proglog.CommitLog;
+import proglog.CommitLogException;
+import proglog.Consistency;
+import proglog.Deadline;
+import proglog.OffsetOutOfRangeException;
+import proglog.grpc.RemoteLog;
+import proglog.http.Handler;
+import proglog.http.LogRoutes;
+import proglog.http.Request;
+import proglog.http.Response;
+import proglog.named.NamedLogs;
+import proglog.observability.AdminServer;
+
+/// Chapter 1's routes on the admin port: at `/` for the default log, and below `/logs/NAME` for a
+/// named one. For many threads.
+record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
+
+    private static final String LOGS = "/logs/";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long PAST_END = Long.MAX_VALUE - 1;
+
+    void addTo(AdminServer admin) {
+        Handler root = guarded(this::root);
+        Handler named = guarded(this::named);
+        admin.route("/", Map.of("GET", root, "POST", root))
+                .route("/records/", guarded(request -> answer(defaultLog, request)))
+                .route(LOGS, Map.of("GET", named, "POST", named));
+    }
+
+    // Any web page can make a browser post a form here, with the browser's certificate.
+    private static Handler guarded(Handler handler) {
+        return request -> {
+            try {
+                return request.header("origin").isEmpty()
+                        ? handler.handle(request)
+                        : Response.error(403, "a web page may not use this path; see /console");
+            } catch (CommitLogException _) {
+                return Response.error(503, "the log is unavailable; nothing was appended");
+            }
+        };
+    }
+
+    private Response root(Request request) {
+        boolean asksNothing =
+                !request.method().equals("POST")
+                        && !request.query().containsKey("offset")
+                        && request.body().isEmpty();
+        return asksNothing
+                ? Response.empty(303).with("location", "/console")
+                : answer(defaultLog, request);
+    }
+
+    private Response named(Request request) {
+        String[] parts = request.path().substring(LOGS.length()).split("/", 2);
+        Optional<Channel> copy = logs.channel(parts[0], false, Deadline.after(TIMEOUT));
+        if (copy.isEmpty()) {
+            return Response.error(404, "there is no such log; see proglog log list");
+        }
+        String path = parts.length == 1 ? "/" : "/" + parts[1];
+        try (CommitLog log = new RemoteLog(copy.get())) {
+            return answer(
+                    log,
+                    new Request(
+                            request.method(),
+                            path,
+                            request.query(),
+                            request.headers(),
+                            request.body(),
+                            request.caller()));
+        }
+    }
+
+    // A follower may lack the record that it has just acknowledged for the leader.
+    private static Response answer(CommitLog log, Request request) {
+        Handler routes = new LogRoutes(log);
+        Response first = routes.handle(request);
+        if (first.status() != 404) {
+            return first;
+        }
+        try {
+            var _ = log.read(PAST_END, Consistency.LINEARIZABLE, Deadline.after(TIMEOUT));
+        } catch (OffsetOutOfRangeException _) {
+            // now it has every acknowledged record
+        }
+        return routes.handle(request);
+    }
+}
