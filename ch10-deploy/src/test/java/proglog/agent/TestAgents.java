@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import proglog.Background;
 import proglog.Batch;
 import proglog.Bytes;
@@ -28,6 +29,7 @@ import proglog.FreePorts;
 import proglog.ProducerSequence;
 import proglog.consensus.TestCertificates;
 import proglog.grpc.RemoteLog;
+import proglog.loadbalance.Proglog;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
@@ -182,6 +184,15 @@ final class TestAgents implements AutoCloseable {
         try (MutualTls tls = MutualTls.open(TlsFiles.in(certificates.folder(), name))) {
             return tls.client();
         }
+    }
+
+    /// A client of the running nodes, with the certificate `name`. The caller closes it.
+    Proglog connect(String name) throws IOException {
+        return Proglog.connect(
+                running.values().stream()
+                        .map(agent -> "127.0.0.1:" + agent.rpcAddress().getPort())
+                        .collect(Collectors.joining(",", "proglog:///", "")),
+                credentials(name));
     }
 
     /// Calls `work` with a client of `agent` that is called root.

@@ -64,6 +64,7 @@ final class LocalClusterTest {
             escapesTheNamesOfConsumers(cli);
             savesNoPositionPastWhatItPrinted(cli);
             appendsNothingAfterARefusedLine(cli);
+            deletesAPosition(cli);
             assertThat(cli.run("backup", "--to", folder.resolve("backup").toString()).printed())
                     .startsWith("wrote ");
             Path piped = folder.resolve("piped");
@@ -75,6 +76,8 @@ final class LocalClusterTest {
             assertThat(cli.run("status")).extracting(TestCli.Result::exitCode).isEqualTo(1);
             assertThat(cli.run("start", killed.name()).exitCode()).isZero();
             Background.until(() -> cli.run("status").exitCode() == 0);
+            keepsKeysInANamedLog(cli);
+            managesANamedLog(cli);
 
             nodes = RunningNode.findAll(cli.directory().nodes());
             assertThat(cli.run("down").exitCode()).isZero();
@@ -137,6 +140,47 @@ final class LocalClusterTest {
 
         assertThat(cli.run(new ByteArrayInputStream(text), "produce").exitCode()).isEqualTo(2);
         assertThat(cli.run("consume", "--tail", "1").records()).isEqualTo("a\n");
+    }
+
+    private static void deletesAPosition(TestCli cli) {
+        assertThat(cli.run("positions", "billing", "--delete").exitCode()).isZero();
+
+        assertThat(cli.run("positions").printed()).doesNotContain("billing");
+    }
+
+    private static void keepsKeysInANamedLog(TestCli cli) {
+        assertThat(cli.run("consume", "--log", "orders").printed()).contains("log create orders");
+        assertThat(cli.run("log", "create", "orders", "--retain-age", "1 week").printed())
+                .contains("records for 7d", "leader");
+        var lines =
+                new ByteArrayInputStream("4711\tpen\tred\nink\n".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(
+                        cli.run(lines, "produce", "--log", "orders", "-K", "\\t", "-H", "by=a=b")
+                                .printed())
+                .isEqualTo("0\n1\n");
+
+        assertThat(
+                        cli.run("consume", "--log", "orders", "--name", "n", "-f", "%k|%h|%s\\n")
+                                .records())
+                .isEqualTo("4711|by=a=b|pen\tred\n|by=a=b|ink\n");
+        assertThat(cli.run("positions", "--log", "orders").printed()).containsPattern("n +2 +0");
+        assertThat(cli.run("offsets", "--log", "orders").printed()).isEqualTo("[0, 2)\n");
+        assertThat(cli.run("produce", "--key", "k").printed()).contains("add --log");
+    }
+
+    private static void managesANamedLog(TestCli cli) {
+        assertThat(cli.run("log", "create", "orders").exitCode()).isEqualTo(2);
+        assertThat(cli.run("log", "create", "orders", "--if-absent").exitCode()).isZero();
+        assertThat(cli.run("log", "list").printed()).contains("[0, 2)", "node-0, node-1, node-2");
+        assertThat(cli.run("log", "move", "--from", "node-0").printed())
+                .contains("add a node first");
+        assertThat(cli.run("log", "configure", "orders", "--retain-bytes", "1.5GiB").printed())
+                .isEqualTo("orders keeps records up to 1.5 GiB, and for 7d\n");
+
+        assertThat(cli.run("log", "delete", "orders").printed()).contains("add --yes");
+        assertThat(cli.run("log", "delete", "orders", "--yes").printed())
+                .isEqualTo("deleted orders\n");
     }
 
     // A consumer waits at no cost. To poll the metrics meanwhile would keep a processor busy, which

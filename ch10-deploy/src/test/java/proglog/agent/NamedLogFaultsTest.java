@@ -1,0 +1,257 @@
+package proglog.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
+import proglog.consensus.ReplicatedNode;
+import proglog.loadbalance.Message;
+import proglog.loadbalance.MessageConsumer;
+import proglog.loadbalance.NamedLog;
+import proglog.loadbalance.Proglog;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
+import proglog.observability.Telemetry;
+import proglog.security.MutualTls;
+
+/// Named logs when disks, nodes and whole clusters are lost.
+@Tag("cluster")
+@Timeout(300)
+final class NamedLogFaultsTest {
+
+    @TempDir private Path folder;
+    private TestAgents agents;
+
+    @BeforeEach
+    void prepare() {
+        agents = TestAgents.in(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        agents.close();
+    }
+
+    // If b voted, c would lead without the record that only a and b have had.
+    @Test
+    void aCopyThatHasLostItsFilesDoesNotVoteBeforeItHasRejoined() throws IOException {
+        agents.startThree();
+        try (Proglog client = agents.connect("root")) {
+            NamedLog log = client.logs().create("orders");
+            LogInfo info = TestLogs.awaitWhole(client, "orders", 3);
+            agents.stop("c");
+            log.append(Message.of("acknowledged"));
+            agents.stop("a");
+            agents.stop("b");
+            Files.move(TestLogs.directory(agents, "b", info), folder.resolve("lost"));
+
+            agents.launch("b");
+            agents.launch("c");
+            LogInfo fenced =
+                    TestLogs.await(
+                            client,
+                            "orders",
+                            now ->
+                                    TestLogs.copy(now, "b")
+                                                    .getProblem()
+                                                    .contains("waits for the log's leader")
+                                            && TestLogs.copy(now, "c").getProblem().isEmpty());
+            assertThat(fenced.getLeader()).isEmpty();
+            assertThat(TestLogs.directory(agents, "b", info).toFile().list())
+                    .containsExactly("ticket");
+            Background.until(() -> agents.isReady("c"));
+
+            agents.launch("a");
+            TestLogs.awaitWhole(client, "orders", 3);
+            assertThat(TestLogs.values(log)).containsExactly("acknowledged");
+        }
+    }
+
+    @Test
+    void aNodeGetsItsCopiesBackAfterALostDiskAndAfterDamage() throws IOException {
+        agents.startThree();
+        try (Proglog client = agents.connect("root")) {
+            List<String> names = List.of("orders", "payments");
+            names.forEach(name ->
+                    client.logs()
+                            .create(name)
+                            .append(List.of(Message.of("first"), Message.of(name))));
+
+            agents.stop("b");
+            agents.settings("b").put(Setting.DATA_DIR, folder.resolve("new-disk").toString());
+            agents.launch("b");
+            names.forEach(name -> client.log(name).append(Message.of("later")));
+            names.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+
+            Path copy = TestLogs.directory(agents, "c", client.logs().describe("orders"));
+            agents.stop("c");
+            damage(copy.resolve("log/00000000000000000001.store"), "first");
+            agents.launch("c");
+            Background.until(() -> Files.exists(Path.of(copy + ".damaged")));
+            names.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+
+            agents.stop("a");
+            for (String name : names) {
+                assertThat(TestLogs.values(client.log(name)))
+                        .containsExactly("first", name, "later");
+            }
+        }
+    }
+
+    private static void damage(Path store, String value) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(store.toFile(), "rw")) {
+            file.seek(Files.readString(store, StandardCharsets.ISO_8859_1).indexOf(value));
+            file.write('?');
+        }
+    }
+
+    @Test
+    void theCopiesOfALostNodeMoveToOthersOfFive() throws IOException {
+        agents.startThree();
+        agents.start("d");
+        agents.start("e");
+        Background.until(() -> agents.isReady("d") && agents.isReady("e"));
+        try (Proglog client = agents.connect("root")) {
+            List<String> names = List.of("l0", "l1", "l2");
+            names.forEach(name -> client.logs().create(name).append(Message.of(name)));
+            List<LogInfo> before = client.logs().list().getLogsList();
+            assertThat(before.stream().flatMap(log -> TestLogs.nodes(log).stream()))
+                    .hasSize(9)
+                    .contains("a", "b", "c", "d", "e");
+            for (String node : List.of("a", "b", "c", "d", "e")) { // also those without a copy
+                Background.until(
+                        () -> agents.admin(node, "/logs/l0/records/0").statusCode() == 200);
+            }
+
+            String lost = TestLogs.nodes(before.getFirst()).getFirst();
+            agents.stop(lost);
+            names.forEach(name -> client.logs().move(name, lost, Optional.empty()));
+            names.forEach(name -> client.log(name).append(Message.of("meanwhile")));
+
+            for (String name : names) {
+                assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, name, 3)))
+                        .doesNotContain(lost);
+                assertThat(TestLogs.values(client.log(name))).containsExactly(name, "meanwhile");
+            }
+            movesTheLeadingCopy(client, "l0");
+        }
+    }
+
+    private void movesTheLeadingCopy(Proglog client, String name) throws IOException {
+        LogInfo log = TestLogs.awaitWhole(client, name, 3);
+        String from = log.getLeader().isEmpty() ? TestLogs.nodes(log).getFirst() : log.getLeader();
+
+        client.logs().move(name, from, Optional.empty());
+
+        assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, name, 3))).doesNotContain(from);
+        assertThat(client.log(name).append(Message.of("moved"))).isEqualTo(2);
+        Path files = TestLogs.directory(agents, from, log);
+        Background.until(() -> Files.notExists(files));
+    }
+
+    @Test
+    void aBackupHoldsAllLogsWithTheirPositions() throws Exception {
+        Path file = folder.resolve("all.backup");
+        Message order = Message.of("pen").withKey("4711");
+        agents.start("a");
+        try (Proglog client = agents.connect("root")) {
+            NamedLog orders = client.logs().create("orders");
+            orders.append(List.of(order, Message.of("ink")));
+            try (MessageConsumer billing = orders.consumer("billing")) {
+                billing.next();
+                billing.save();
+            }
+            client.logs().create("empty");
+            Backup.write(client.channel(), file);
+        }
+        agents.stop("a");
+        assertThat(Backup.verify(file)).endsWith("the records [0, 0) and 2 named logs");
+
+        try (TestAgents others = TestAgents.in(Files.createDirectory(folder.resolve("other")))) {
+            assertThat(new Restore(others.config("a")).from(file)).contains("2 named logs");
+            others.startThree();
+            try (Proglog client = others.connect("root")) {
+                TestLogs.awaitWhole(client, "orders", 3);
+                assertThat(client.log("orders").read(0).message()).isEqualTo(order);
+                assertThat(client.log("empty").append(order)).isZero();
+                try (MessageConsumer billing = client.log("orders").consumer("billing")) {
+                    assertThat(billing.next().message()).isEqualTo(Message.of("ink"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aLogAndThenItsClusterGoOnFromTheLastCopy() throws IOException {
+        agents.startThree();
+        try (Proglog client = agents.connect("root")) {
+            client.logs().create("orders").append(Message.of("kept"));
+            LogInfo log = TestLogs.awaitWhole(client, "orders", 3);
+            assertThatIllegalStateException().isThrownBy(() -> client.logs().recover("orders"));
+            for (String node : List.of("a", "b")) {
+                agents.stop(node);
+            }
+            for (String node : List.of("a", "b")) {
+                Files.move(TestLogs.directory(agents, node, log), folder.resolve("lost-" + node));
+                agents.launch(node);
+            }
+            TestLogs.await(
+                    client,
+                    "orders",
+                    now ->
+                            now.getLeader().isEmpty()
+                                    && now.getCopiesList().stream()
+                                                    .filter(copy ->
+                                                            copy.getRole()
+                                                                    == CopyInfo.Role.ROLE_JOINING)
+                                                    .count()
+                                            == 2);
+
+            client.logs().recover("orders");
+
+            assertThat(client.log("orders").append(Message.of("more"))).isEqualTo(1);
+            TestLogs.awaitWhole(client, "orders", 3);
+        }
+        List.of("a", "b", "c").forEach(agents::stop);
+
+        new Restore(agents.config("b")).recover();
+
+        agents.settings("b").put(Setting.CLUSTER_ID, "proglog-2");
+        agents.start("b");
+        try (Proglog client = agents.connect("root")) {
+            client.log("orders").append(Message.of("alone"));
+            assertThat(TestLogs.values(client.log("orders")))
+                    .containsExactly("kept", "more", "alone");
+        }
+    }
+
+    @Test
+    void refusesTheFirstLogWhileANodeHasNoNamedLogs() throws IOException {
+        Agent first = agents.start("a");
+        AgentConfig config = agents.config("old");
+        try (MutualTls peers = MutualTls.open(config.peer());
+                Telemetry telemetry = Telemetry.start(config.telemetry());
+                ReplicatedNode _ =
+                        ReplicatedNode.join(config.node(), peers, telemetry, _ -> List.of());
+                Proglog client = agents.connect("root")) {
+            Background.until(() -> first.log().nodes().size() == 2);
+
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> client.logs().create("orders"))
+                    .withMessageContaining("old is of an earlier version");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package proglog.agent;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import proglog.Background;
+import proglog.loadbalance.NamedLog;
+import proglog.loadbalance.Proglog;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
+
+/// What tests ask about named logs.
+final class TestLogs {
+
+    private TestLogs() {}
+
+    /// Where `node` keeps its copy of `log`.
+    static Path directory(TestAgents agents, String node, LogInfo log) throws IOException {
+        return agents.config(node)
+                .data()
+                .resolve("logs")
+                .resolve(HexFormat.of().toHexDigits(log.getId()));
+    }
+
+    static List<String> values(NamedLog log) {
+        return LongStream.range(0, log.offsets().next())
+                .mapToObj(at -> log.read(at).message().value().toUtf8())
+                .toList();
+    }
+
+    static List<String> nodes(LogInfo log) {
+        return log.getCopiesList().stream().map(CopyInfo::getNode).toList();
+    }
+
+    static CopyInfo copy(LogInfo log, String node) {
+        return log.getCopies(nodes(log).indexOf(node));
+    }
+
+    /// Waits until the log has a leader and `count` copies that vote and have all its records.
+    static LogInfo awaitWhole(Proglog client, String name, int count) {
+        return await(
+                client,
+                name,
+                log ->
+                        !log.getLeader().isEmpty()
+                                && log.getCopiesCount() == count
+                                && log.getCopiesList().stream()
+                                        .allMatch(copy ->
+                                                copy.getRole() == CopyInfo.Role.ROLE_VOTER
+                                                        && copy.getProblem().isEmpty()
+                                                        && copy.getNext() == log.getNext()));
+    }
+
+    static LogInfo await(Proglog client, String name, Predicate<LogInfo> condition) {
+        try {
+            Background.until(() -> condition.test(client.logs().describe(name)));
+        } catch (AssertionError late) {
+            throw new AssertionError(
+                    "the log has stayed so:\n" + client.logs().describe(name), late);
+        }
+        return client.logs().describe(name);
+    }
+}
