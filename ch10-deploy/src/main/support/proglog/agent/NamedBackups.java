@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,11 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.agent.v1.BackupRequest;
 import proglog.agent.v1.BackupResponse;
 import proglog.agent.v1.FileBegins;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.grpc.Reasons;
+import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 import proglog.named.NamedLogs;
 import proglog.named.StoppedLogs;
@@ -35,6 +38,8 @@ import proglog.storage.DurableFiles;
 /// if the cluster has ever had one, and then the snapshot of one copy of each log.
 record NamedBackups(NamedLogs logs, Authorizer rules) {
 
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final String MARK = "named_logs";
     private static final String RESTORED = "restored"; // the id of no Raft group
 
@@ -90,32 +95,70 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                 BackupResponse.newBuilder().setFile(FileBegins.newBuilder().setName(MARK)).build());
         int files = 1;
         for (LogInfo log : all) {
-            Optional<Channel> copy = logs.files(log);
-            files += copy.isPresent() ? send(log, copy.get(), responses) : 0;
+            files += send(log, responses);
         }
         return files;
     }
 
-    private static int send(
-            LogInfo log, Channel copy, FlowControlledResponses<BackupResponse> responses)
+    // Until its first file the copy may be exchanged for another.
+    private int send(LogInfo log, FlowControlledResponses<BackupResponse> responses)
             throws InterruptedException {
-        try (BackupParts parts = BackupParts.request(copy)) {
-            BackupResponse part = parts.next();
-            for (; !part.hasEnd(); part = parts.next()) {
-                BackupResponse.Builder passed = part.toBuilder();
-                if (part.hasFile()) {
-                    passed.getFileBuilder()
-                            .setName(new LogFile(log.getId(), part.getFile().getName()).inBackup());
+        Deadline deadline = Deadline.after(PATIENCE);
+        while (true) {
+            boolean hasBegun = false;
+            try {
+                Optional<Channel> copy = logs.files(log);
+                if (copy.isEmpty()) {
+                    return 0;
                 }
-                responses.send(passed.build());
+                try (BackupParts parts = BackupParts.request(copy.get())) {
+                    BackupResponse part = parts.next();
+                    hasBegun = true;
+                    for (; !part.hasEnd(); part = parts.next()) {
+                        responses.send(renamed(part, log));
+                    }
+                    return part.getEnd().getFiles();
+                }
+            } catch (IOException | StatusRuntimeException | LogUnavailableException failure) {
+                if (hasBegun || !deadline.pause(PAUSE)) {
+                    throw explained(log, failure);
+                }
             }
-            return part.getEnd().getFiles();
-        } catch (IOException | StatusRuntimeException failure) {
-            Status status = Status.fromThrowable(failure);
-            throw (status.getCode() == Status.Code.DATA_LOSS ? status : Status.UNAVAILABLE)
-                    .withDescription("log '%s': %s".formatted(log.getName(), Reasons.of(status)))
-                    .asRuntimeException();
         }
+    }
+
+    private static BackupResponse renamed(BackupResponse part, LogInfo log) {
+        if (!part.hasFile()) {
+            return part;
+        }
+        String name = new LogFile(log.getId(), part.getFile().getName()).inBackup();
+        return part.toBuilder().setFile(part.getFile().toBuilder().setName(name)).build();
+    }
+
+    private StatusRuntimeException explained(LogInfo log, Exception failure) {
+        Status status = Status.fromThrowable(failure);
+        boolean isAsListed =
+                logs.list(Deadline.never()).stream()
+                        .map(NamedBackups::plan)
+                        .anyMatch(plan(log)::equals);
+        String reason =
+                failure instanceof StatusRuntimeException
+                        ? Reasons.of(status)
+                        : failure.getMessage();
+        return (status.getCode() == Status.Code.DATA_LOSS ? status : Status.ABORTED)
+                .withDescription(
+                        isAsListed
+                                ? "log '%s': %s".formatted(log.getName(), reason)
+                                : "log '%s' was deleted, moved or changed while it was sent; try again"
+                                        .formatted(log.getName()))
+                .asRuntimeException();
+    }
+
+    private static List<?> plan(LogInfo log) {
+        return List.of(
+                log.getId(),
+                log.getRetention(),
+                log.getCopiesList().stream().map(CopyInfo::getNode).toList());
     }
 
     /// Moves the files of named logs from `unpacked` to their places on `node`. Returns the

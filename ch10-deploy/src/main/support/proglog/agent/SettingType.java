@@ -24,7 +24,7 @@ public enum SettingType {
     /// A number of nodes.
     COUNT("<n>", "a number from 1 to 99"),
     /// How many of something there may be.
-    LIMIT("<n>", "a number from 1 to 999"),
+    LIMIT("<n>", "a number from 0 to 999"),
     /// A number of bytes.
     BYTES("<bytes>", "a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"),
     /// A length of time.
@@ -112,7 +112,7 @@ public enum SettingType {
     }
 
     static int limit(String text) {
-        require(text.matches("[1-9]\\d{0,2}"));
+        require(text.matches("\\d{1,3}"));
         return Integer.parseInt(text);
     }
 

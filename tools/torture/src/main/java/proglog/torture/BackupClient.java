@@ -19,6 +19,7 @@ import proglog.cli.ProcessControl;
 final class BackupClient {
 
     private static final String PROMISE = "a backup that was written can be restored";
+    private static final String LOG_CHANGED = "was deleted, moved or changed while it was sent";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PAUSE_MILLIS = 30_000;
     private static final int QUICK_RUN_PAUSE_MILLIS = 180_000; // each restore starts two JVMs
@@ -84,7 +85,8 @@ final class BackupClient {
             context.history().note(why);
             context.figures().count("backups that failed");
             Duration taken = Duration.ofNanos(context.history().now() - start);
-            if (context.sickness().haveAllBeenWell(taken.plusSeconds(5))) {
+            if (context.sickness().haveAllBeenWell(taken.plusSeconds(5))
+                    && !why.contains(LOG_CHANGED)) {
                 violations.add("a healthy cluster can be backed up", why);
             }
             return false;

@@ -18,8 +18,8 @@ final class DiskWatch {
 
     private static final int PAUSE_MILLIS = 1_000;
 
-    // Files that a node has set aside are the operator's to delete.
-    private static final String SET_ASIDE = "damaged";
+    // Files that a node has set aside are the operator's to delete. Named logs have other limits.
+    private static final String NOT_COUNTED = "(damaged|logs/).*";
 
     private final List<TortureNode> nodes;
     private final DiskBudget budget;
@@ -62,7 +62,7 @@ final class DiskWatch {
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (!data.relativize(file).toString().startsWith(SET_ASIDE)) {
+                        if (!data.relativize(file).toString().matches(NOT_COUNTED)) {
                             sizes.put(attributes.fileKey(), attributes.size());
                         }
                         return FileVisitResult.CONTINUE;

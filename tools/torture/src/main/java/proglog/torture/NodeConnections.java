@@ -5,12 +5,17 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import proglog.grpc.RemoteLog;
+import proglog.logs.v1.DescribeLogRequest;
+import proglog.logs.v1.LogsGrpc;
 import proglog.v1.GetOffsetsRequest;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
@@ -77,6 +82,23 @@ final class NodeConnections implements AutoCloseable {
                             .getServersList());
         } catch (StatusRuntimeException _) {
             return Optional.empty();
+        }
+    }
+
+    /// Whether the node with this number lets the client ask for the log `name`, which does not
+    /// exist.
+    boolean permitsAskingFor(int node, String name) {
+        Metadata log = new Metadata();
+        log.put(Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER), name);
+        try {
+            var _ =
+                    LogsGrpc.newBlockingStub(channels.get(node - 1))
+                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(log))
+                            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .describeLog(DescribeLogRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException refused) {
+            return refused.getStatus().getCode() == Status.Code.NOT_FOUND;
         }
     }
 

@@ -74,6 +74,9 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
         command.addAll(words);
         command.addAll(common(node));
         command.addAll(membership(node, mode));
+        if (mode == Mode.JOIN_TEMPORARILY && settings.logs() > 0) {
+            command.add("--max-log-copies=0"); // it leaves without a move
+        }
         command.addAll(program.options());
         ProcessBuilder builder =
                 new ProcessBuilder(ProcessControl.inOwnSession(command))
@@ -90,7 +93,7 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
     }
 
     private List<String> common(TortureNode node) {
-        Path accessList = settings.accessList().toAbsolutePath();
+        Path accessList = certificates.resolveSibling("acl").toAbsolutePath();
         return List.of(
                 "--node-name", node.name(),
                 "--bind-addr", node.host(),

@@ -82,6 +82,11 @@ final class Sickness {
         return periods(this::isMinority, clock.getAsLong());
     }
 
+    /// The same in which no two nodes were sick.
+    synchronized List<Period> oneSickAtMost() {
+        return periods(sick -> sick.size() <= 1, clock.getAsLong());
+    }
+
     private boolean isMinority(Set<String> sick) {
         return sick.size() <= nodes / 2;
     }

@@ -54,6 +54,12 @@ final class TortureCluster implements AutoCloseable {
         List<String> hosts = IntStream.rangeClosed(1, count).mapToObj(this::host).toList();
         String apart = loopback(count + 1);
         makeCertificates(Stream.concat(hosts.stream(), Stream.of(apart)).toList());
+        Files.createDirectories(accessList());
+        for (String file : List.of("model.conf", "policy.csv")) {
+            Files.write(
+                    accessList().resolve(file),
+                    Files.readAllBytes(settings.accessList().resolve(file)));
+        }
         NodeStarter starter = new NodeStarter(settings, certificates, hosts);
         Optional<Path> library =
                 capabilities.can(FaultKind.Need.SHIM)
@@ -147,6 +153,11 @@ final class TortureCluster implements AutoCloseable {
     /// The directory of the certificates.
     Path certificates() {
         return certificates;
+    }
+
+    /// The directory of the nodes' copy of the access list.
+    Path accessList() {
+        return certificates.resolveSibling("acl");
     }
 
     /// Kills the nodes, and removes their network and disks.

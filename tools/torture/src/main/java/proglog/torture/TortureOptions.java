@@ -96,6 +96,14 @@ final class TortureOptions {
                             + " under load before the first fault.")
     private Optional<Path> former = Optional.empty();
 
+    @Option(
+            names = "--logs",
+            paramLabel = "<n>",
+            description =
+                    "Also create, write, read and delete so many named logs; with five nodes, move"
+                            + " their copies. Default: 0.")
+    private int logs;
+
     /// The settings; an invalid option is an `IllegalArgumentException`.
     TortureSettings settings() throws IOException {
         Timing timing = faults == null ? Timing.thorough() : Timing.quick();
@@ -114,7 +122,8 @@ final class TortureOptions {
                 program(former),
                 new DiskBudget(retain * DiskBudget.MEBIBYTE),
                 engine,
-                accessList);
+                accessList,
+                logs);
     }
 
     private static Optional<NodeProgram> program(Optional<Path> checkout) throws IOException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import proglog.grpc.StatusLine;
 import proglog.loadbalance.Proglog;
 import proglog.security.MutualTls;
@@ -27,6 +28,8 @@ final class TortureRun {
     private final StatusLine progress;
     private final ClusterObserver observer;
     private final ViolationLog violations;
+    private final Proglog library;
+    private final NamedLogClients named;
     private final List<FinishedFault> finishedFaults = new ArrayList<>();
 
     private TortureRun(
@@ -34,6 +37,7 @@ final class TortureRun {
             FaultSchedule schedule,
             TortureCluster cluster,
             ClientContext context,
+            Proglog library,
             StatusLine progress) {
         this.settings = settings;
         this.schedule = schedule;
@@ -42,6 +46,8 @@ final class TortureRun {
         this.progress = progress;
         this.violations = new ViolationLog(cluster, context.history());
         this.observer = new ClusterObserver(cluster, context, violations);
+        this.library = library;
+        this.named = new NamedLogClients(settings, cluster, library, context, violations);
     }
 
     /// Executes the run; its files are in `directory`.
@@ -56,10 +62,12 @@ final class TortureRun {
         try (TortureCluster cluster = TortureCluster.prepare(settings, directory, capabilities);
                 MutualTls tls = MutualTls.open(TlsFiles.in(cluster.certificates(), "root"));
                 NodeConnections connections = NodeConnections.open(cluster.all(), tls.client());
+                Proglog library = Proglog.connect(cluster.target(), tls.client());
                 History history = History.open(directory.resolve("history.log"))) {
             Sickness sickness = new Sickness(settings.nodes(), history::now);
             ClientContext context = new ClientContext(connections, history, sickness);
-            TortureRun run = new TortureRun(settings, schedule, cluster, context, progress);
+            TortureRun run =
+                    new TortureRun(settings, schedule, cluster, context, library, progress);
             run.perform(tls.client());
             return TortureReport.of(
                     settings,
@@ -77,9 +85,8 @@ final class TortureRun {
             context.sickness().begins(node.name());
             node.start();
         }
-        try (Proglog library = Proglog.connect(cluster.target(), credentials);
-                ClientThreads clients =
-                        ClientThreads.start(context, library, settings.seed(), settings.timing())) {
+        try (ClientThreads clients =
+                ClientThreads.start(context, library, settings.seed(), settings.timing())) {
             observer.awaitAllCaughtUp(START);
             if (hasRecovered("the start")) {
                 torture(clients, credentials);
@@ -107,6 +114,9 @@ final class TortureRun {
         boolean goesOn =
                 settings.former().isEmpty()
                         || run(schedule.next(EpisodePlan.upgrade(settings.timing().longest())));
+        if (goesOn) {
+            named.start(clients);
+        }
         while (goesOn && !isOver()) {
             int left = settings.faults().orElse(Integer.MAX_VALUE) - finishedFaults.size();
             goesOn = run(schedule.next().limit(left));
@@ -152,12 +162,21 @@ final class TortureRun {
                 return false;
             }
         }
+        Optional<String> sickLogs = named.awaitWhole();
+        if (sickLogs.isPresent()) {
+            violations.add(
+                    "every named log gets its copies back",
+                    "after %s: %s".formatted(after, sickLogs.get()));
+            violations.dumpThreads();
+            return false;
+        }
         cluster.voters().forEach(node -> context.sickness().ends(node.name()));
         context.history().note("all is well");
         return true;
     }
 
     private void checkAdvances() {
+        named.checkAdvances();
         List<Sickness.Period> promised = context.sickness().majorityWell();
         for (Advances advances : context.advances()) {
             advances.violations(promised).forEach(violations::add);

@@ -20,6 +20,7 @@ import java.util.Set;
 /// @param budget their retention
 /// @param engine the consensus engine
 /// @param accessList directory of model.conf and policy.csv
+/// @param logs number of named logs
 record TortureSettings(
         long seed,
         Set<FaultKind> kinds,
@@ -32,7 +33,8 @@ record TortureSettings(
         Optional<NodeProgram> former,
         DiskBudget budget,
         String engine,
-        Path accessList) {
+        Path accessList,
+        int logs) {
 
     /// Rejects invalid settings.
     TortureSettings {
@@ -47,6 +49,10 @@ record TortureSettings(
         if (faults.isPresent() && faults.get() < 1) {
             throw new IllegalArgumentException(
                     "--faults is %s, must be 1 or more".formatted(faults.get()));
+        }
+        if (logs < 0 || (logs > 0 && !engine.equals("jraft"))) {
+            throw new IllegalArgumentException(
+                    "--logs is %s, must be 0, or more with the engine jraft".formatted(logs));
         }
         if (!time.isPositive()) {
             throw new IllegalArgumentException(
@@ -84,6 +90,7 @@ record TortureSettings(
                 former,
                 budget,
                 engine,
-                accessList);
+                accessList,
+                logs);
     }
 }

@@ -31,7 +31,8 @@ final class FakeClusterTest {
                         Optional.empty(),
                         DiskBudget.UNLIMITED,
                         "course", // which has no backups, either
-                        Path.of("acl"));
+                        Path.of("../../ch05-security/acl"),
+                        0);
         StatusLine silent = new StatusLine(new PrintWriter(new StringWriter()), false);
         Capabilities bare =
                 new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of("only processes"));

@@ -60,6 +60,8 @@ final class TortureTest {
                         "1",
                         "--retain",
                         "1",
+                        "--logs",
+                        "1",
                         "--keep",
                         directory.toString(),
                         "--acl",
@@ -90,7 +92,8 @@ final class TortureTest {
                         Optional.empty(),
                         DiskBudget.UNLIMITED,
                         "jraft",
-                        ACCESS_LIST);
+                        ACCESS_LIST,
+                        0);
         Capabilities bare = new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of());
         Path own = directory.resolve("rehearsal");
         try (TortureCluster cluster = TortureCluster.prepare(settings, own, bare)) {

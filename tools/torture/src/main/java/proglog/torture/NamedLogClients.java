@@ -1,0 +1,155 @@
+package proglog.torture;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import proglog.CommitLogException;
+import proglog.loadbalance.Proglog;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
+
+/// The named logs of a run: a [NamedLogWriter] for each, and an operator who moves their copies.
+/// For one thread only.
+final class NamedLogClients {
+
+    private static final int MOVE_PAUSE_MILLIS = 10_000;
+
+    private final TortureSettings settings;
+    private final TortureCluster cluster;
+    private final Proglog client;
+    private final ClientContext context;
+    private final ViolationLog violations;
+    private final List<NamedLogWriter> writers = new ArrayList<>();
+    private long startedAt;
+
+    NamedLogClients(
+            TortureSettings settings,
+            TortureCluster cluster,
+            Proglog client,
+            ClientContext context,
+            ViolationLog violations) {
+        this.settings = settings;
+        this.cluster = cluster;
+        this.client = client;
+        this.context = context;
+        this.violations = violations;
+    }
+
+    /// Adds the rights to the access list, where an earlier version would refuse them, and starts
+    /// the clients. Waits until all logs exist.
+    void start(ClientThreads clients) throws IOException, InterruptedException {
+        List<String> names = IntStream.range(0, settings.logs()).mapToObj(i -> "log-" + i).toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        StringBuilder rights = new StringBuilder("\n");
+        for (String name : names) {
+            List.of("produce", "consume", "manage")
+                    .forEach(action ->
+                            rights.append("p, root, logs/%s, %s\n".formatted(name, action)));
+        }
+        Files.writeString(
+                cluster.accessList().resolve("policy.csv"), rights, StandardOpenOption.APPEND);
+        var _ =
+                ClusterObserver.await(
+                        TortureRun.START,
+                        () ->
+                                cluster.voters().stream()
+                                        .allMatch(node ->
+                                                context.connections()
+                                                        .permitsAskingFor(
+                                                                node.number(), names.getLast())));
+        for (String name : names) {
+            var writer =
+                    new NamedLogWriter(
+                            name,
+                            client,
+                            new Random(settings.seed() + writers.size()),
+                            context,
+                            violations);
+            writers.add(writer);
+            Duration life = settings.timing().longest().multipliedBy(4).plusSeconds(30);
+            clients.add(name, () -> writer.run(life, 4 * settings.timing().pause().toMillis()));
+        }
+        var _ = ClusterObserver.await(TortureRun.START, () -> list().size() == names.size());
+        clients.add("moves", this::move);
+        startedAt = context.history().now();
+    }
+
+    private List<LogInfo> list() {
+        try {
+            return client.logs().list().getLogsList();
+        } catch (CommitLogException _) {
+            return List.of();
+        }
+    }
+
+    // With three nodes every move is refused.
+    private void move() throws InterruptedException {
+        Random random = new Random(settings.seed());
+        while (context.pause(MOVE_PAUSE_MILLIS)) {
+            List<LogInfo> settled = list().stream().filter(NamedLogClients::isWhole).toList();
+            if (!settled.isEmpty()) {
+                LogInfo log = settled.get(random.nextInt(settled.size()));
+                move(log, log.getCopies(random.nextInt(log.getCopiesCount())).getNode());
+            }
+        }
+    }
+
+    private void move(LogInfo log, String from) {
+        try {
+            var _ = client.logs().move(log.getName(), from, Optional.empty());
+            context.figures().count("copies of named logs moved");
+            context.history().note("%s leaves %s".formatted(log.getName(), from));
+        } catch (CommitLogException | IllegalArgumentException | IllegalStateException _) {
+            // no majority, the log is deleted, or no node is free
+        }
+    }
+
+    private static boolean isWhole(LogInfo log) {
+        return !log.getLeader().isEmpty()
+                && log.getCopiesCount() == 3
+                && log.getCopiesList().stream()
+                        .allMatch(copy ->
+                                copy.getRole() == CopyInfo.Role.ROLE_VOTER
+                                        && copy.getProblem().isEmpty());
+    }
+
+    /// Waits until every log has a leader and three copies that vote. Says what is wrong otherwise.
+    Optional<String> awaitWhole() throws InterruptedException {
+        boolean areWhole =
+                writers.isEmpty()
+                        || ClusterObserver.await(
+                                settings.recoveryTimeout(),
+                                () -> {
+                                    List<LogInfo> all = list();
+                                    return all.size() == writers.size()
+                                            && all.stream().allMatch(NamedLogClients::isWhole);
+                                });
+        return areWhole ? Optional.empty() : Optional.of(list().toString().replaceAll("\\s+", " "));
+    }
+
+    /// Checks that the writers have advanced while no two of a log's three nodes were sick.
+    void checkAdvances() {
+        List<Sickness.Period> promised =
+                context.sickness().oneSickAtMost().stream()
+                        .filter(period -> period.end() > startedAt)
+                        .map(period ->
+                                new Sickness.Period(
+                                        Math.max(startedAt, period.start()), period.end()))
+                        .toList();
+        for (NamedLogWriter writer : writers) {
+            writer.advances().violations(promised).forEach(violations::add);
+            context.figures()
+                    .raise(
+                            "longest stall of a named log while one node at most was sick, ms",
+                            writer.advances().longestStall(promised).toMillis());
+        }
+    }
+}
