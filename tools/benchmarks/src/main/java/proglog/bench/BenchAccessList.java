@@ -3,6 +3,7 @@ package proglog.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import proglog.security.CasbinAuthorizer;
@@ -26,13 +27,20 @@ public final class BenchAccessList {
 
     /// The client `root` may do everything.
     public static void writeForRoot(Path directory) throws IOException {
-        write(
-                directory,
-                """
-                p, root, *, produce
-                p, root, *, consume
-                p, root, *, inspect
-                """);
+        writeForRoot(directory, List.of());
+    }
+
+    /// The same, also with these named logs.
+    public static void writeForRoot(Path directory, List<String> logs) throws IOException {
+        StringBuilder policy =
+                new StringBuilder(
+                        "p, root, *, produce\np, root, *, consume\np, root, *, inspect\n");
+        for (String log : logs) {
+            List.of("produce", "consume", "manage")
+                    .forEach(action ->
+                            policy.append("p, root, logs/%s, %s\n".formatted(log, action)));
+        }
+        write(directory, policy.toString());
     }
 
     /// Opens a new access list by which `subject-0` and so on may produce, `count` of them.

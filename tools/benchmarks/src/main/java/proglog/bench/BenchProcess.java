@@ -3,6 +3,7 @@ package proglog.bench;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,23 @@ public final class BenchProcess implements AutoCloseable {
         List<String> command = command(flags, classPath, main, arguments);
         Process process = start(command, Redirect.appendTo(output), Redirect.appendTo(output));
         return new BenchProcess(ProcessControl.ofChild(process));
+    }
+
+    /// The class path of `module` in another checkout, which is built.
+    public static String classPath(Path checkout, String module) throws IOException {
+        Path built = checkout.resolve(module).resolve("target").toAbsolutePath();
+        if (!Files.isDirectory(built.resolve("lib"))) {
+            throw new IOException(
+                    "%s is not built: ./mvnw -DskipTests package".formatted(checkout));
+        }
+        List<String> path = new ArrayList<>(List.of(built.resolve("classes").toString()));
+        try (DirectoryStream<Path> ours =
+                Files.newDirectoryStream(built.resolve("lib"), "ch*.jar")) {
+            ours.forEach(
+                    jar -> path.add(jar.toString())); // before the libraries, as in the launcher
+        }
+        path.add(built.resolve("lib") + File.separator + "*");
+        return String.join(File.pathSeparator, path);
     }
 
     /// The command that starts `main`.

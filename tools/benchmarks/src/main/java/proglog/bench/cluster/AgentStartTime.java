@@ -2,8 +2,6 @@ package proglog.bench.cluster;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import proglog.bench.Await;
 import proglog.bench.BenchAccessList;
 import proglog.bench.BenchProcess;
 import proglog.bench.Figure;
@@ -21,7 +18,6 @@ import proglog.bench.RawFiles;
 import proglog.bench.Samples;
 import proglog.bench.Scale;
 import proglog.bench.Scratch;
-import proglog.bench.ServerEndedException;
 import proglog.bench.rpc.LoopbackTls;
 import proglog.cli.Main;
 import proglog.cli.Rehearsal;
@@ -31,7 +27,6 @@ import proglog.cli.Rehearsal;
 record AgentStartTime() implements Measurement {
 
     private static final int MAX_ROUNDS = 9;
-    private static final String HOST = "127.0.0.1";
 
     @Override
     public List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException {
@@ -91,46 +86,12 @@ record AgentStartTime() implements Measurement {
             throws IOException, InterruptedException {
         File output = Files.createDirectories(place).resolve("said").toFile();
         Ports ports = Ports.free(1).getFirst();
-        List<String> arguments = arguments(directory, place, ports);
-        URI ready = URI.create("http://%s:%s/health/ready".formatted(HOST, ports.admin()));
+        List<String> arguments = new ArrayList<>(AgentCluster.arguments(directory, place, ports));
+        arguments.addAll(List.of("--node-name=alone", "--bootstrap=true"));
         long start = System.nanoTime();
         try (BenchProcess node = BenchProcess.start(output, flags, jars(), Main.class, arguments)) {
-            Await.until("the node is ready", BenchNode.TIMEOUT, () -> isReady(node, ready, output));
+            AgentCluster.awaitReady(node, ports, output);
             return RawFiles.seconds(start);
         }
-    }
-
-    private static boolean isReady(BenchProcess node, URI ready, File output) throws IOException {
-        if (!node.isAlive()) {
-            throw ServerEndedException.of("the node", output.toPath());
-        }
-        try {
-            var answer = (HttpURLConnection) ready.toURL().openConnection();
-            return answer.getResponseCode() == HttpURLConnection.HTTP_OK;
-        } catch (IOException _) {
-            return false; // not there yet
-        }
-    }
-
-    private static List<String> arguments(Path directory, Path place, Ports ports) {
-        Path certificates = directory.resolve("certs");
-        return List.of(
-                "serve",
-                "--node-name=alone",
-                "--bootstrap=true",
-                "--bind-addr=" + HOST,
-                "--data-dir=" + place.resolve("data"),
-                "--rpc-port=" + ports.rpc(),
-                "--gossip-port=" + ports.gossip(),
-                "--raft-port=" + ports.raft(),
-                "--admin-port=" + ports.admin(),
-                "--acl-model-file=" + directory.resolve("model.conf"),
-                "--acl-policy-file=" + directory.resolve("policy.csv"),
-                "--server-tls-cert-file=" + certificates.resolve("server.pem"),
-                "--server-tls-key-file=" + certificates.resolve("server-key.pem"),
-                "--server-tls-ca-file=" + certificates.resolve("ca.pem"),
-                "--peer-tls-cert-file=" + certificates.resolve("peer.pem"),
-                "--peer-tls-key-file=" + certificates.resolve("peer-key.pem"),
-                "--peer-tls-ca-file=" + certificates.resolve("ca.pem"));
     }
 }

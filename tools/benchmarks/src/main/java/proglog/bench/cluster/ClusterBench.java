@@ -45,6 +45,13 @@ public final class ClusterBench extends Bench {
                     "Record the leader and a follower by JDK Flight Recorder, into files here.")
     private Optional<Path> recordings = Optional.empty();
 
+    @Option(
+            names = "--checkout",
+            paramLabel = "DIR",
+            description =
+                    "A built checkout, with whose default log the measurement logs compares ours.")
+    private Optional<Path> checkout = Optional.empty();
+
     /// @param given provides the clusters; without it, each measurement starts its own
     ClusterBench(Optional<ClusterProvider> given) {
         super("cluster", BenchCluster.NODES);
@@ -73,6 +80,7 @@ public final class ClusterBench extends Bench {
         all.put("start", AgentStartTime::new);
         all.put("catch-up", () -> FollowerCatchUp.afterPause(clusters, recordings));
         all.put("long-log", () -> new LongLog(clusters, recordings));
+        all.put("logs", () -> new NamedLogLoads(checkout));
         return all;
     }
 }

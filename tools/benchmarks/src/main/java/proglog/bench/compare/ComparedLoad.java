@@ -1,8 +1,6 @@
 package proglog.bench.compare;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +9,7 @@ import java.util.function.Supplier;
 import proglog.bench.Callers;
 import proglog.bench.ProcessorTime;
 import proglog.bench.RawFiles;
+import proglog.bench.ResidentMemory;
 import proglog.bench.Samples;
 import proglog.bench.Scale;
 import proglog.bench.compare.others.ComparedSystem;
@@ -230,22 +229,7 @@ record ComparedLoad(
                                 true)),
                 ComparedLoad::nothing,
                 Frequency.AT_ONCE,
-                (contender, _) -> new double[] {residentMiB(contender.processes())});
-    }
-
-    private static double residentMiB(List<Long> processes) throws IOException {
-        double kibibytes = 1; // a ratio needs more than 0, also where there is no /proc
-        for (long process : processes) {
-            Path status = Path.of("/proc", String.valueOf(process), "status");
-            for (String line :
-                    Files.exists(status) ? Files.readAllLines(status) : List.<String>of()) {
-                kibibytes +=
-                        line.startsWith("RssAnon:")
-                                ? Long.parseLong(line.replaceAll("\\D", ""))
-                                : 0;
-            }
-        }
-        return kibibytes / 1024;
+                (contender, _) -> new double[] {ResidentMemory.mebibytes(contender.processes())});
     }
 
     private static ComparedLoad failover() {

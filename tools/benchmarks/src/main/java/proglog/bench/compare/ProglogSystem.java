@@ -1,9 +1,6 @@
 package proglog.bench.compare;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import proglog.Bytes;
 import proglog.CommitLogException;
+import proglog.bench.BenchProcess;
 import proglog.bench.RawFiles;
 import proglog.bench.cluster.BenchCluster;
 import proglog.bench.cluster.BenchNode;
@@ -61,20 +59,12 @@ final class ProglogSystem implements ComparedSystem {
     /// The same with the nodes of another checkout, which is built. The client is ours.
     static ProglogSystem start(Path directory, Path checkout)
             throws IOException, InterruptedException {
-        Path built = checkout.resolve("ch09-loadbalance/target").toAbsolutePath();
-        if (!Files.isDirectory(built.resolve("lib"))) {
-            throw new IOException(
-                    "%s is not built: ./mvnw -DskipTests package".formatted(checkout));
-        }
-        List<String> path = new ArrayList<>(List.of(built.resolve("classes").toString()));
-        try (DirectoryStream<Path> ours =
-                Files.newDirectoryStream(built.resolve("lib"), "ch*.jar")) {
-            ours.forEach(
-                    jar -> path.add(jar.toString())); // before the libraries, as in the launcher
-        }
-        path.add(built.resolve("lib") + File.separator + "*");
         List<String> flags = new ArrayList<>(HEAP);
-        flags.addAll(List.of("-cp", String.join(File.pathSeparator, path))); // the last one counts
+        flags.addAll(
+                List.of(
+                        "-cp",
+                        BenchProcess.classPath(
+                                checkout, "ch09-loadbalance"))); // the last one counts
         SystemInfo info =
                 new SystemInfo(
                         OTHER,

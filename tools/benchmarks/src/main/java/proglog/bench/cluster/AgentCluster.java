@@ -1,0 +1,132 @@
+package proglog.bench.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import proglog.bench.Await;
+import proglog.bench.BenchProcess;
+import proglog.bench.Ports;
+import proglog.bench.ServerEndedException;
+import proglog.bench.rpc.LoopbackTls;
+import proglog.cli.Main;
+import proglog.grpc.Parts;
+import proglog.loadbalance.Proglog;
+
+/// Three processes of `proglog serve`, and a client of them. For one thread only.
+final class AgentCluster implements AutoCloseable {
+
+    private static final String HOST = "127.0.0.1";
+
+    private final Parts parts;
+    private final List<BenchProcess> nodes;
+    private final Proglog client;
+
+    private AgentCluster(Parts parts, List<BenchProcess> nodes, Proglog client) {
+        this.parts = parts;
+        this.nodes = nodes;
+        this.client = client;
+    }
+
+    /// Starts the nodes `node-0` to `node-2` from `classPath`, in a `directory` with an access
+    /// list.
+    static AgentCluster start(Path directory, String classPath)
+            throws IOException, InterruptedException {
+        Parts parts = new Parts();
+        try {
+            LoopbackTls tls =
+                    parts.add(LoopbackTls.create(directory.resolve("certs")), LoopbackTls::close);
+            List<Ports> ports = Ports.free(BenchCluster.NODES);
+            List<BenchProcess> nodes = new ArrayList<>();
+            for (Ports own : ports) {
+                String name = "node-" + nodes.size();
+                Path place = Files.createDirectories(directory.resolve(name));
+                List<String> arguments = new ArrayList<>(arguments(directory, place, own));
+                arguments.addAll(List.of("--node-name=" + name, "--retain-bytes=256MiB"));
+                arguments.add(
+                        nodes.isEmpty()
+                                ? "--bootstrap=true"
+                                : "--start-join-addrs=%s:%s"
+                                        .formatted(HOST, ports.getFirst().gossip()));
+                File output = place.resolve("said").toFile();
+                BenchProcess node =
+                        parts.add(
+                                BenchProcess.start(
+                                        output, List.of(), classPath, Main.class, arguments),
+                                BenchProcess::close);
+                nodes.add(node);
+                awaitReady(node, own, output);
+            }
+            String target =
+                    ports.stream()
+                            .map(own -> HOST + ":" + own.rpc())
+                            .collect(Collectors.joining(",", "proglog:///", ""));
+            return new AgentCluster(
+                    parts, nodes, parts.add(Proglog.connect(target, tls.client()), Proglog::close));
+        } catch (IOException | InterruptedException | RuntimeException failure) {
+            parts.close();
+            throw failure;
+        }
+    }
+
+    /// The arguments of a node with its files in `place`, but for its name and how it joins.
+    static List<String> arguments(Path directory, Path place, Ports ports) {
+        Path certificates = directory.resolve("certs");
+        return List.of(
+                "serve",
+                "--bind-addr=" + HOST,
+                "--data-dir=" + place.resolve("data"),
+                "--rpc-port=" + ports.rpc(),
+                "--gossip-port=" + ports.gossip(),
+                "--raft-port=" + ports.raft(),
+                "--admin-port=" + ports.admin(),
+                "--acl-model-file=" + directory.resolve("model.conf"),
+                "--acl-policy-file=" + directory.resolve("policy.csv"),
+                "--server-tls-cert-file=" + certificates.resolve("server.pem"),
+                "--server-tls-key-file=" + certificates.resolve("server-key.pem"),
+                "--server-tls-ca-file=" + certificates.resolve("ca.pem"),
+                "--peer-tls-cert-file=" + certificates.resolve("peer.pem"),
+                "--peer-tls-key-file=" + certificates.resolve("peer-key.pem"),
+                "--peer-tls-ca-file=" + certificates.resolve("ca.pem"));
+    }
+
+    static void awaitReady(BenchProcess node, Ports ports, File output)
+            throws IOException, InterruptedException {
+        URI ready = URI.create("http://%s:%s/health/ready".formatted(HOST, ports.admin()));
+        Await.until("the node is ready", BenchNode.TIMEOUT, () -> isReady(node, ready, output));
+    }
+
+    private static boolean isReady(BenchProcess node, URI ready, File output) throws IOException {
+        if (!node.isAlive()) {
+            throw ServerEndedException.of("the node", output.toPath());
+        }
+        try {
+            var answer = (HttpURLConnection) ready.toURL().openConnection();
+            return answer.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException _) {
+            return false; // not there yet
+        }
+    }
+
+    Proglog client() {
+        return client;
+    }
+
+    List<BenchProcess> nodes() {
+        return nodes;
+    }
+
+    List<Long> pids() {
+        return nodes.stream().map(node -> node.control().pid()).toList();
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
