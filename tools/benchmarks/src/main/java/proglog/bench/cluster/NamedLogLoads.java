@@ -28,7 +28,6 @@ import proglog.loadbalance.Message;
 import proglog.loadbalance.MessageProducer;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Producer;
-import proglog.loadbalance.ProducerConfig;
 import proglog.loadbalance.Proglog;
 
 /// What named logs cost, on three nodes of chapter 10. For one thread only.
@@ -201,7 +200,7 @@ record NamedLogLoads(Optional<Path> checkout) implements Measurement {
     private static Rounds warm(Scale scale, Rounds.Side... sides)
             throws IOException, InterruptedException {
         for (long start = System.nanoTime();
-                System.nanoTime() - start < scale.warmUp().toNanos() * sides.length / 2; ) {
+                System.nanoTime() - start < scale.warmUp().toNanos() * sides.length; ) {
             for (Rounds.Side side : sides) {
                 var _ = side.measure();
             }
@@ -225,14 +224,10 @@ record NamedLogLoads(Optional<Path> checkout) implements Measurement {
         }
     }
 
-    // The producers together may hold as much as one.
     private static double namedRate(List<NamedLog> logs) {
         List<Message> messages =
                 Workload.batch(SENT_AT_ONCE).values().stream().map(Message::of).toList();
-        ProducerConfig config =
-                ProducerConfig.defaults()
-                        .withBufferBytes(ProducerConfig.defaults().bufferBytes() / logs.size());
-        List<MessageProducer> producers = logs.stream().map(log -> log.producer(config)).toList();
+        List<MessageProducer> producers = logs.stream().map(NamedLog::producer).toList();
         try {
             return rate(
                     producers.stream()

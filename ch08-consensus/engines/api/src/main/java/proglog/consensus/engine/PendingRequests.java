@@ -32,6 +32,7 @@ public final class PendingRequests implements AutoCloseable {
     private final Set<Request> requests = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong(); // of commands
     private final AtomicLong sharedBytes; // of these and of others
+    private final int maxCommands;
     private volatile Optional<Future<?>> watch = Optional.empty(); // set once, by start
     private volatile boolean isClosed; // set once, by close
 
@@ -57,21 +58,23 @@ public final class PendingRequests implements AutoCloseable {
 
     /// Requests that are not watched yet: see [#start].
     public PendingRequests() {
-        this(new AtomicLong());
+        this(new AtomicLong(), MAX_COMMANDS);
     }
 
-    private PendingRequests(AtomicLong sharedBytes) {
+    private PendingRequests(AtomicLong sharedBytes, int maxCommands) {
         this.sharedBytes = sharedBytes;
+        this.maxCommands = maxCommands;
     }
 
     /// Starts to end late requests.
     public static PendingRequests start() {
-        return start(new AtomicLong());
+        return start(new AtomicLong(), MAX_COMMANDS);
     }
 
-    /// The same, with one bound on the commands of all that count them in `sharedBytes`.
-    public static PendingRequests start(AtomicLong sharedBytes) {
-        PendingRequests pending = new PendingRequests(sharedBytes);
+    /// The same, for `maxCommands`, with one bound on the size of the commands of all that count
+    /// them in `sharedBytes`.
+    public static PendingRequests start(AtomicLong sharedBytes, int maxCommands) {
+        PendingRequests pending = new PendingRequests(sharedBytes, maxCommands);
         pending.watch =
                 Optional.of(
                         WATCH.scheduleAtFixedRate(
@@ -99,7 +102,7 @@ public final class PendingRequests implements AutoCloseable {
     /// A future for a command of `length` bytes. After the time-out its outcome is unknown. The
     /// future fails at once if there are too many commands.
     public <T> CompletableFuture<T> command(int length, long timeoutNanos) {
-        if (requests.size() >= MAX_COMMANDS || !hasRoom(length)) {
+        if (requests.size() >= maxCommands || !hasRoom(length)) {
             return CompletableFuture.failedFuture(
                     new LogUnavailableException(
                             "overloaded: %s commands of %s bytes are in flight"

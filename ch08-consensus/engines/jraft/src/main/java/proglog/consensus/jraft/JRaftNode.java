@@ -71,7 +71,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.node = node;
         this.options = options;
         this.isShared = options.allowance().isShared();
-        this.pending = PendingRequests.start(options.allowance().commandBytes());
+        this.pending =
+                PendingRequests.start(
+                        options.allowance().commandBytes(),
+                        options.getRaftOptions().getDisruptorBufferSize());
         this.commitNotifier =
                 new CommitIndexNotifier(
                         pending::isQuiet, this::sendCommitIndex, SharedTimer::after);

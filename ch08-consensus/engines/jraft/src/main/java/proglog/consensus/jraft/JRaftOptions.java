@@ -102,6 +102,8 @@ final class JRaftOptions extends NodeOptions {
             options.setSharedTimerPool(true);
             options.setRpcProcessorThreadPoolSize(3);
             options.getRaftOptions().setMaxReplicatorInflightMsgs(2);
+            options.getRaftOptions()
+                    .setDisruptorBufferSize(QUEUE / 8); // filled at once, four times
         }
         return options;
     }
