@@ -48,6 +48,7 @@
     <module>ch10-deploy/logs</module>
     <module>ch10-deploy</module>
     <module>ch09-loadbalance/client</module>
+    <module>ch10-deploy/test-kit</module>
     <module>tools</module>
     <module>tools/bom</module>
     <module>examples/one-value</module>
@@ -121,6 +122,7 @@
     <snakeyaml.version>3.0.1</snakeyaml.version>
     <selenium.version>4.52.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
   <dependencyManagement>
@@ -280,6 +282,16 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
+        <artifactId>proglog-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>proglog-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
         <artifactId>workbook</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -369,6 +381,11 @@
         <groupId>org.jctools</groupId>
         <artifactId>jctools-core</artifactId>
         <version>4.0.5</version>
+      </dependency>
+      <dependency>
+        <groupId>org.testcontainers</groupId>
+        <artifactId>testcontainers</artifactId>
+        <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -613,6 +630,43 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
+          <version>3.5.1</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <failOnWarnings>true</failOnWarnings>
+            <quiet>true</quiet>
+            <notimestamp>true</notimestamp>
+            <!-- it runs for seconds: C2 and G1 would not pay -->
+            <additionalJOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+            </additionalJOptions>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-help-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
         <plugin>
@@ -1034,36 +1088,9 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <quiet>true</quiet>
-              <notimestamp>true</notimestamp>
-              <!-- it runs for seconds: C2 and G1 would not pay -->
-              <additionalJOptions>
-                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
-              </additionalJOptions>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-gpg-plugin</artifactId>

@@ -26,7 +26,6 @@
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.26.2</jnats.version>
     <kafka.version>4.3.1</kafka.version>
-    <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
   <dependencyManagement>
@@ -45,11 +44,6 @@
         <groupId>com.marcnuri.helm-java</groupId>
         <artifactId>linux-amd64</artifactId>
         <version>${helm-java.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.testcontainers</groupId>
-        <artifactId>testcontainers</artifactId>
-        <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -268,6 +268,17 @@
           </archive>
         </configuration>
       </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <!-- The chapters' comments also name classes that are not in here. -->
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <doclint>all,-missing,-reference</doclint>
+          <failOnWarnings>false</failOnWarnings>
+        </configuration>
+      </plugin>
       <!-- Published without its parent: a program's build needs no other file of ours. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -275,22 +286,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>release</id>
-      <build>
-        <plugins>
-          <!-- The chapters' comments also name classes that are not in here. -->
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <configuration>
-              <doclint>all,-missing,-reference</doclint>
-              <failOnWarnings>false</failOnWarnings>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

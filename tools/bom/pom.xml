@@ -25,6 +25,11 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
+        <artifactId>proglog-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
         <artifactId>ch01-http-log</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -56,6 +56,22 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch09-loadbalance</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>proglog-test</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.proglog</groupId>
+          <artifactId>proglog-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>com.github.docker-java</groupId>
       <artifactId>docker-java-api</artifactId>
       <scope>test</scope>

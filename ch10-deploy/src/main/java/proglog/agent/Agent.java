@@ -114,7 +114,8 @@ public final class Agent implements AutoCloseable {
         BindableService named =
                 parts.add(logs, NamedLogs::close)
                         .start(
-                                node,
+                                node.log(),
+                                node.network(),
                                 config.node().consensus(),
                                 config.maxLogCopies(),
                                 clients.rules(),

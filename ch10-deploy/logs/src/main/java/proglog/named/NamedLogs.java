@@ -3,6 +3,7 @@ package proglog.named;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Metadata;
+import io.grpc.ServerServiceDefinition;
 import io.opentelemetry.api.metrics.BatchCallback;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
-import proglog.consensus.ReplicatedNode;
 import proglog.consensus.StateMachine;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.grpc.Parts;
@@ -47,6 +47,9 @@ public final class NamedLogs implements AutoCloseable {
     /// Serves the files of a copy to other nodes, which reach it by [NamedLogs#files].
     @FunctionalInterface
     public interface Backups {
+
+        /// Serves nothing.
+        Backups NONE = (_, _) -> () -> ServerServiceDefinition.builder("none").build();
 
         /// The service for the copy that keeps the files of `consensus` in `directory`.
         BindableService serve(Consensus<?> consensus, Path directory) throws IOException;
@@ -80,19 +83,19 @@ public final class NamedLogs implements AutoCloseable {
         };
     }
 
-    /// Begins to keep the copies that belong on `cluster`'s node, at most `maxCopies`. Returns the
-    /// service for clients, which asks `rules` which logs a caller may see.
+    /// Begins to keep the copies that belong on this node, at most `maxCopies`. Returns the service
+    /// for clients, which asks `rules` which logs a caller may see.
     ///
     /// @param config of the default log
     public BindableService start(
-            ReplicatedNode cluster,
+            ReplicatedLog defaultLog,
+            PeerNetwork network,
             ConsensusConfig config,
             int maxCopies,
             Authorizer rules,
             Telemetry telemetry,
             Backups backups) {
-        ReplicatedLog defaultLog = cluster.log();
-        PeerNetwork nodes = parts.add(cluster.network().group("logs"), PeerNetwork::close);
+        PeerNetwork nodes = parts.add(network.group("logs"), PeerNetwork::close);
         CatalogueEditor editor = new CatalogueEditor(catalogue, defaultLog.consensus(), nodes);
         Reports reports =
                 new Reports(
@@ -105,7 +108,7 @@ public final class NamedLogs implements AutoCloseable {
                 new Node(
                         config,
                         maxCopies,
-                        cluster.network(),
+                        network,
                         new JRaftGroups(config),
                         editor,
                         reports,

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +48,7 @@ final class ClientLibraryTest {
     void servesAProgramOutsideOfTheTree() throws IOException, InterruptedException {
         Path repository = folder.resolve("the repository");
         proglog("install", "--to", repository.toString());
-        Path program = program(repository);
+        Path program = program("examples/clients/java", repository);
 
         maven(program, "package", "dependency:copy-dependencies", "-DincludeScope=runtime");
 
@@ -67,6 +68,13 @@ final class ClientLibraryTest {
                 .as("versions of Netty")
                 .hasSize(1);
         assertIsAModuleWithItsProtos(jars);
+
+        assertThat(list(repository.resolve("dev/proglog/proglog-client")))
+                .singleElement()
+                .satisfies(version ->
+                        assertThat(version)
+                                .isDirectoryContaining("glob:**-sources.jar")
+                                .isDirectoryContaining("glob:**-javadoc.jar"));
 
         proglog("up", "1");
         assertThat(run(program)).isEqualTo("0 hello from Java\n");
@@ -89,12 +97,29 @@ final class ClientLibraryTest {
         }
     }
 
-    private Path program(Path repository) throws IOException {
-        Path example = root.resolve("examples/clients/java");
+    // Its tests start a node with the extension, without any flag for the JVM.
+    @Test
+    @Timeout(300)
+    void anApplicationIsTestedWithANodeOfItsOwn() throws IOException, InterruptedException {
+        Path repository = folder.resolve("repository");
+        proglog("install", "--to", repository.toString());
+        Path program = program("examples/orders", repository);
+
+        maven(program, "test");
+
+        assertThat(program.resolve("target/surefire-reports/shop.BillingTest.txt"))
+                .content()
+                .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    private Path program(String name, Path repository) throws IOException {
+        Path example = root.resolve(name);
         Path program = Files.createDirectories(folder.resolve("a program")).toRealPath();
-        Path source = Path.of("src/main/java/Client.java");
-        Files.createDirectories(program.resolve(source).getParent());
-        Files.copy(example.resolve(source), program.resolve(source));
+        try (Stream<Path> sources = Files.walk(example.resolve("src"))) {
+            for (Path source : sources.toList()) {
+                Files.copy(source, program.resolve(example.relativize(source)));
+            }
+        }
         String place =
                 "<repositories><repository><id>proglog</id><url>%s</url></repository></repositories>"
                         .formatted(repository.toUri());

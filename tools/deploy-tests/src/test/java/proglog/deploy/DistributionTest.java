@@ -76,6 +76,8 @@ final class DistributionTest {
                         mkdir -p "$full" $plain
                         tar -C "$full" --strip-components=1 -xzf /files/proglog-*-linux-*.tar.gz
                         tar -C $plain --strip-components=1 -xzf $(ls /files/*.tar.gz | grep -v linux)
+                        test -f $plain/proto/logs/v1/logs.proto
+                        test -f $plain/maven/dev/proglog/proglog-test/*/proglog-test-*-sources.jar
                         "$full/bin/proglog" up 1
                         echo hello | "$full/bin/proglog" produce
                         JAVA_HOME=$full/runtime $plain/bin/proglog consume

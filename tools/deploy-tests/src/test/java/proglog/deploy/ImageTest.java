@@ -21,6 +21,10 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Network;
+import proglog.loadbalance.Message;
+import proglog.loadbalance.NamedLog;
+import proglog.loadbalance.Proglog;
+import proglog.test.ProglogContainer;
 
 /// The image alone: what it is, and one node of it.
 @NeedsEngine
@@ -130,6 +134,19 @@ final class ImageTest {
         assertThat(dockerContainer.said().strip())
                 .startsWith("proglog: /etc/proglog/certs/")
                 .hasLineCount(1);
+    }
+
+    @Test
+    void servesATestThroughTestcontainers() {
+        try (ProglogContainer node = new ProglogContainer(ProglogImage.name())) {
+            node.start();
+
+            try (Proglog client = node.connect()) {
+                NamedLog orders = client.logs().create("orders");
+                orders.append(Message.of("pen"));
+                assertThat(orders.read(0).message()).isEqualTo(Message.of("pen"));
+            }
+        }
     }
 
     @Test

@@ -1,0 +1,110 @@
+package proglog.test;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.startupcheck.OneShotStartupCheckStrategy;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.images.builder.Transferable;
+import org.testcontainers.utility.DockerImageName;
+import proglog.loadbalance.Proglog;
+
+/// A node from the container image, for Testcontainers 2. `withEnv` changes its settings. For one
+/// thread only, but any may connect.
+///
+/// ```java
+/// try (var node = new ProglogContainer("proglog:0.1.0-SNAPSHOT")) {
+///     node.start();
+///     try (Proglog proglog = node.connect()) {
+///         proglog.logs().create("orders");
+///     }
+/// }
+/// ```
+public final class ProglogContainer extends GenericContainer<ProglogContainer> {
+
+    private static final int PORT = 8400;
+    private static final int PROBE_PORT = 8404;
+    private static final Duration START = Duration.ofMinutes(2);
+    private static final String MADE = "/var/lib/proglog/certs";
+    private static final List<String> FILES =
+            List.of(
+                    "ca.pem",
+                    "server.pem",
+                    "server-key.pem",
+                    "peer.pem",
+                    "peer-key.pem",
+                    "root.pem",
+                    "root-key.pem");
+
+    private volatile Optional<ScratchFolder> folder = Optional.empty(); // while it runs
+
+    /// A container of `image`, which `./proglog image` builds.
+    public ProglogContainer(String image) {
+        super(DockerImageName.parse(image));
+        withExposedPorts(PORT, PROBE_PORT)
+                .withEnv("PROGLOG_NODE_NAME", "test")
+                .withEnv("PROGLOG_BOOTSTRAP", "true")
+                .withEnv("PROGLOG_ADVERTISE_ADDR", "127.0.0.1")
+                .withEnv("PROGLOG_PROBE_PORT", String.valueOf(PROBE_PORT))
+                .waitingFor(
+                        Wait.forHttp("/health/ready")
+                                .forPort(PROBE_PORT)
+                                .withStartupTimeout(START));
+    }
+
+    // The image makes the certificates: that needs Java 25.
+    @Override
+    protected void configure() {
+        ScratchFolder own = folder.orElseGet(ScratchFolder::create);
+        folder = Optional.of(own);
+        try (GenericContainer<?> maker =
+                new GenericContainer<>(DockerImageName.parse(getDockerImageName()))) {
+            maker.withCommand("certs", "--dir", MADE, "--host", "127.0.0.1", "--host", getHost())
+                    .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(START))
+                    .start();
+            Files.createDirectories(own.certificates());
+            for (String name : FILES) {
+                byte[] content =
+                        maker.copyFileFromContainer(MADE + "/" + name, InputStream::readAllBytes);
+                Files.write(own.certificates().resolve(name), content);
+                withCopyToContainer(Transferable.of(content), "/etc/proglog/certs/" + name);
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// Its address, for `Proglog.connect` and the option `--addr`. It is that of a single server,
+    /// because the node does not know its port on the host.
+    public String target() {
+        return getHost() + ":" + getMappedPort(PORT);
+    }
+
+    /// The folder with `ca.pem`, and with `root.pem` and `root-key.pem` of a client that may do
+    /// everything.
+    public Path certificates() {
+        return running().certificates();
+    }
+
+    /// A new client that may do everything. The caller closes it.
+    public Proglog connect() {
+        return running().connect(target());
+    }
+
+    private ScratchFolder running() {
+        return folder.orElseThrow(() -> new IllegalStateException("the container is not started"));
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        folder.ifPresent(ScratchFolder::close);
+        folder = Optional.empty();
+    }
+}

@@ -1,0 +1,69 @@
+package proglog.test;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Map;
+import proglog.loadbalance.Proglog;
+
+/// A node in this JVM, on a free port of 127.0.0.1 and in a temporary directory. For many threads.
+public final class ProglogNode implements AutoCloseable {
+
+    private static final int JAVA = 25;
+
+    private final ScratchFolder folder;
+    private final EmbeddedNode node;
+
+    private ProglogNode(ScratchFolder folder, EmbeddedNode node) {
+        this.folder = folder;
+        this.node = node;
+    }
+
+    /// Starts a node, and returns when it takes appends.
+    public static ProglogNode start() {
+        return start(Map.of());
+    }
+
+    /// The same with some of the settings `max-log-copies`, `retain-bytes`, `retain-age`,
+    /// `segment-bytes`, `acl-model-file` and `acl-policy-file`.
+    public static ProglogNode start(Map<String, String> settings) {
+        if (Runtime.version().feature() < JAVA) {
+            throw new IllegalStateException(
+                    "a node needs Java %s: run the tests with it, or use ProglogContainer"
+                            .formatted(JAVA));
+        }
+        ScratchFolder folder = ScratchFolder.create();
+        try {
+            return new ProglogNode(folder, EmbeddedNode.start(folder, settings));
+        } catch (IOException failure) {
+            folder.close();
+            throw new UncheckedIOException(failure.getMessage(), failure);
+        } catch (RuntimeException failure) {
+            folder.close();
+            throw failure;
+        }
+    }
+
+    /// Its address, for `Proglog.connect` and the option `--addr`.
+    public String target() {
+        return node.target();
+    }
+
+    /// The folder with `ca.pem`, and with `root.pem` and `root-key.pem` of a client that may do
+    /// everything.
+    public Path certificates() {
+        return folder.certificates();
+    }
+
+    /// A new client that may do everything. The caller closes it.
+    public Proglog connect() {
+        return folder.connect(target());
+    }
+
+    /// Stops the node and deletes its files.
+    @Override
+    public synchronized void close() {
+        node.close();
+        folder.close();
+    }
+}
