@@ -145,9 +145,12 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
 
     private Optional<InFlightAppends.Group> next() throws InterruptedException {
         try {
-            return inFlight.next();
-        } finally {
-            direct.awaitAnswer(); // also before a failure or the end is told
+            Optional<InFlightAppends.Group> next = inFlight.next();
+            direct.awaitAnswer(); // also before the end is told
+            return next;
+        } catch (RuntimeException failure) {
+            direct.awaitAnswer();
+            throw failure;
         }
     }
 
