@@ -3,6 +3,7 @@ package proglog.loadbalance;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import proglog.Task;
@@ -77,11 +78,12 @@ final class ServersStream {
 
     @Task("9.3")
     private WatchServersResponse now() {
+        List<ClusterNode> nodes = consensus.nodes(); // first: its wait may use up an unpark
         Leadership leadership = consensus.leadership();
         Optional<String> leader = leadership.leader().map(ClusterNode::name);
         WatchServersResponse.Builder said =
                 WatchServersResponse.newBuilder().setTerm(leadership.term());
-        for (ClusterNode node : consensus.nodes()) {
+        for (ClusterNode node : nodes) {
             said.addServers(
                     Server.newBuilder()
                             .setId(node.name())
