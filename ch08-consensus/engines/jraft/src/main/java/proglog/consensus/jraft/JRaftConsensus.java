@@ -105,6 +105,9 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                         scheduler);
         raft.start(
                 new JRaftStateMachine<>(
+                        allowance.isShared()
+                                ? "log %s: ".formatted(config.directory().getFileName())
+                                : "",
                         raft.self(),
                         machine,
                         raft.nodeDirectory(),

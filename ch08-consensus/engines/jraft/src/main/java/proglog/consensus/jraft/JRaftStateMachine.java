@@ -28,6 +28,7 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     private static final int ENTRY_BYTES = 64; // roughly what the log adds to a command
 
+    private final String prefix; // of lines in the log, if the node has several groups
     private final PeerId self;
     private final StateMachine<R> machine;
     private final NodeDirectory nodeDirectory;
@@ -59,12 +60,14 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
     }
 
     JRaftStateMachine(
+            String prefix,
             PeerId self,
             StateMachine<R> machine,
             NodeDirectory nodeDirectory,
             LeadershipTracker leadership,
             StateSnapshots<R> snapshots,
             Events events) {
+        this.prefix = prefix;
         this.self = self;
         this.machine = machine;
         this.nodeDirectory = nodeDirectory;
@@ -160,14 +163,14 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
     @Override
     public void onLeaderStart(long term) {
         ownTerm = term;
-        logger.info("this node leads in term {}", term);
+        logger.info("{}this node leads in term {}", prefix, term);
         leadership.setLeader(term, self, true);
         events.leads(term);
     }
 
     @Override
     public void onLeaderStop(Status status) {
-        logger.info("this node has stopped leading: {}", status.getErrorMsg());
+        logger.info("{}this node has stopped leading: {}", prefix, status.getErrorMsg());
         leadership.clearLeader(ownTerm);
         // During a transfer, this node still commits the commands that were queued before.
         if (status.getRaftError() != RaftError.ETRANSFERLEADERSHIP) {
@@ -183,7 +186,8 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
         leadership.setLeader(change.getTerm(), change.getLeaderId(), false);
         events.stoppedLeading();
         logger.info(
-                "following {} in term {}",
+                "{}following {} in term {}",
+                prefix,
                 nodeDirectory.at(change.getLeaderId()).name(),
                 change.getTerm());
     }
@@ -191,7 +195,8 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
     @Override
     public void onStopFollowing(LeaderChangeContext change) {
         logger.info(
-                "stopped following {}: {}",
+                "{}stopped following {}: {}",
+                prefix,
                 nodeDirectory.at(change.getLeaderId()).name(),
                 change.getStatus().getErrorMsg());
         leadership.clearLeader(change.getTerm());
@@ -199,7 +204,7 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     @Override
     public void onError(RaftException failure) {
-        logger.error("this node takes part no more: {}", failure.getMessage(), failure);
+        logger.error("{}this node takes part no more: {}", prefix, failure.getMessage(), failure);
         leadership.clearLeader(ownTerm);
         events.failed(failure);
     }
