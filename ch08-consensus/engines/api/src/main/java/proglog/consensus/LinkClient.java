@@ -71,7 +71,9 @@ final class LinkClient implements AutoCloseable {
             logger.info("entries go to {} over a link", address);
             SharedLink opened = new SharedLink(secure);
             shared = opened;
-            opened.attach(group, interceptor.apply(receivers));
+            if (group.equals(Groups.NONE)) { // another may be closed by now, and asks again if not
+                opened.attach(group, interceptor.apply(receivers));
+            }
             opened.read(_ -> {});
         } catch (IOException | RuntimeException failure) {
             if (++failures == FAILURES_TO_LOG && !isClosed) {

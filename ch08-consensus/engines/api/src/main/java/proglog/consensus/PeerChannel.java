@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /// The way to one other node, for the calls of a [PeerNetwork]. It connects on use, and reconnects
@@ -46,6 +47,12 @@ public final class PeerChannel extends Channel {
     /// while.
     public void openLink(Function<PeerLink, PeerLink.Receiver> receivers) {
         connection.openLink(group, receivers);
+    }
+
+    /// The counter of the entries' bytes in flight to that node, which the engines of all groups
+    /// keep together: one group's entries wait behind those of the others.
+    public AtomicLong entryBytes() {
+        return connection.entryBytes();
     }
 
     boolean offersLinks() {

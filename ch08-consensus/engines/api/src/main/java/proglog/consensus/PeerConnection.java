@@ -49,6 +49,7 @@ final class PeerConnection extends Channel {
     private final AtomicBoolean isMissing = new AtomicBoolean(); // and that was logged
     private final AtomicInteger failures = new AtomicInteger(); // since there was a connection
     private final AtomicLong nextRetry = new AtomicLong(System.nanoTime());
+    private final AtomicLong entryBytes = new AtomicLong();
     private volatile long heardNanos = System.nanoTime(); // of the last answer
     private volatile boolean offersLinks; // as its last answer said
 
@@ -145,6 +146,10 @@ final class PeerConnection extends Channel {
         if (offersLinks) {
             links.open(group, receivers);
         }
+    }
+
+    AtomicLong entryBytes() {
+        return entryBytes;
     }
 
     boolean offersLinks() {

@@ -50,12 +50,13 @@ final class SharedLink {
 
     // A group may use its bytes again once its link is closed, so none may be left to be sent.
     private void leave(String group, PeerLink link) {
-        if (group.equals(Groups.NONE) || socket.hasBacklog()) {
-            close();
-            return;
-        }
         Attached found = attached.get(group);
-        if (found != null && found.link().equals(link) && attached.remove(group, found)) {
+        if (found != null && !found.link().equals(link)) {
+            return; // it has left before
+        }
+        if (group.equals(Groups.NONE) || (found != null && socket.hasBacklog())) {
+            close();
+        } else if (found != null && attached.remove(group, found)) {
             found.receiver().closed(new IOException("the group has left the link"));
         }
     }

@@ -29,6 +29,7 @@ import proglog.consensus.PeerLink;
 final class RpcStream implements Carrier.Listener {
 
     private static final long MAX_BYTES_IN_FLIGHT = 48 * 1024 * 1024;
+    private static final int SMALL_BYTES = 64 * 1024; // which other groups cannot keep out
     private static final long NANOS_PER_BYTE = 1_000; // of a slow network: 1 MB/s
 
     private final PeerChannel channel;
@@ -36,7 +37,8 @@ final class RpcStream implements Carrier.Listener {
     private final Runnable onAnswer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
-    private final AtomicLong bytesInFlight = new AtomicLong();
+    private final AtomicLong ownBytes = new AtomicLong(); // in flight
+    private final AtomicLong bytesInFlight; // with those of other groups on the same link
     // Guarded by lock. Random, for an answer to another group may come on a shared link.
     private long lastId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
     private Optional<Carrier> stream = Optional.empty(); // guarded by lock
@@ -56,6 +58,7 @@ final class RpcStream implements Carrier.Listener {
         this.channel = channel;
         this.method = method;
         this.onAnswer = onAnswer;
+        this.bytesInFlight = method == RpcFrame.APPEND ? channel.entryBytes() : new AtomicLong();
     }
 
     /// Sends `request`. `callback` gets the answer after `pauseNanos` at the earliest.
@@ -67,12 +70,15 @@ final class RpcStream implements Carrier.Listener {
         int bytes = request.getSerializedSize();
         lock.lock();
         try {
-            if (!calls.isEmpty() && bytesInFlight.get() + bytes > MAX_BYTES_IN_FLIGHT) {
+            long before = bytesInFlight.get();
+            boolean alwaysFits = before == 0 || (calls.isEmpty() && bytes <= SMALL_BYTES);
+            if (!alwaysFits && before + bytes > MAX_BYTES_IN_FLIGHT) {
                 CallResult.failed(new RemotingException("too many bytes are in flight"))
                         .passOn(callback);
                 return;
             }
             Carrier carrier = carrier();
+            ownBytes.addAndGet(bytes);
             long transfer = NANOS_PER_BYTE * bytesInFlight.addAndGet(bytes);
             Call call =
                     new Call(
@@ -164,7 +170,8 @@ final class RpcStream implements Carrier.Listener {
             CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, Runnable::run)
                     .execute(() -> end(answer.id(), result, false));
         } else {
-            end(answer.id(), result, call.carrier() instanceof LinkCarrier);
+            boolean isAlone = bytesInFlight.get() == ownBytes.get();
+            end(answer.id(), result, isAlone && call.carrier() instanceof LinkCarrier);
         }
     }
 
@@ -181,14 +188,15 @@ final class RpcStream implements Carrier.Listener {
         });
     }
 
-    /// @param mayWait whether this thread serves only this follower, and so may send its next
-    ///   entries
+    /// @param mayWait whether no other group or follower needs this thread, which then may read and
+    ///   send the next entries
     private void end(long id, CallResult result, boolean mayWait) {
         Call call = calls.remove(id);
         if (call == null) {
             return;
         }
         bytesInFlight.addAndGet(-call.bytes());
+        ownBytes.addAndGet(-call.bytes());
         // If no other call is in flight, JRaft has sent all entries. It only counts this answer,
         // which takes less time than to wake another thread.
         if (call.hasEntries() && result.isStored() && (mayWait || calls.isEmpty())) {
