@@ -20,8 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 
-/// Real processes, each with everything in it.
+/// Real processes, each with everything in it. It runs alone: beside other tests, four cold JVMs
+/// may need longer for the first append than the 30 seconds that a producer gives it.
 @Tag("cluster")
+@Tag("minutes")
 final class LocalClusterTest {
 
     private static final int BYTES = 3 * 1024 * 1024;
