@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.casbin.jcasbin.main.Enforcer;
 import org.casbin.jcasbin.model.Model;
 import org.casbin.jcasbin.persist.file_adapter.FileAdapter;
@@ -23,9 +22,8 @@ final class CasbinEngine {
 
     private CasbinEngine(Enforcer enforcer) {
         this.logs =
-                Stream.concat(
-                                Stream.of(Authorizer.LOGS + "*"),
-                                enforcer.getPolicy().stream().flatMap(List::stream))
+                enforcer.getPolicy().stream()
+                        .flatMap(List::stream)
                         .filter(field -> field.startsWith(Authorizer.LOGS))
                         .map(pattern -> pattern.replace('*', 'x'))
                         .distinct()
@@ -49,6 +47,10 @@ final class CasbinEngine {
         if (object.equals(Authorizer.ANYTHING)) {
             return permits(subject, Authorizer.EVERYTHING, action)
                     || logs.stream().anyMatch(log -> permitsSomething(subject, log));
+        }
+        // An older model may match every object, which was harmless while there was only one.
+        if (logs.isEmpty() && object.startsWith(Authorizer.LOGS)) {
+            return false;
         }
         GLOBAL_LOCK.lock();
         try {

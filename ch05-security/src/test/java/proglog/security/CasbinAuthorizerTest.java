@@ -79,6 +79,26 @@ final class CasbinAuthorizerTest {
     }
 
     @Test
+    void aPolicyThatNamesNoLogGrantsNoneWhateverItsModel() throws IOException {
+        String model =
+                """
+                [request_definition]
+                r = sub, obj, act
+                [policy_definition]
+                p = sub, obj, act
+                [policy_effect]
+                e = some(where (p.eft == allow))
+                [matchers]
+                m = r.sub == p.sub && keyMatch(r.obj, p.obj) && r.act == p.act
+                """;
+        CasbinAuthorizer authorizer = files(model, "p, alice, *, consume").open();
+
+        assertThat(permits(authorizer, "alice", Action.CONSUME)).isTrue();
+        assertThat(authorizer.permits(new Subject("alice"), "logs/orders", Action.CONSUME))
+                .isFalse();
+    }
+
+    @Test
     void aSubjectMayHoldAnyCharacter() throws IOException {
         CasbinAuthorizer odd = files(PLAIN, "p, \"Smith, \"\"J\"\"\", *, produce").open();
 
