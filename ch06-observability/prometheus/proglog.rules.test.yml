@@ -140,3 +140,55 @@ tests:
               description: >-
                 After that, clients and other nodes refuse new connections to it. Replace the files: the running server
                 uses them within a second.
+
+  - name: named logs and their consumers
+    interval: 1m
+    input_series:
+      - series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders", proglog_consumer="billing"}'
+        values: '5x20'
+      - series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders", proglog_consumer="billing"}'
+        values: '7x20'
+      - series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders", proglog_consumer="slow"}'
+        values: '900x20'
+      - series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders", proglog_consumer="slow"}'
+        values: '0+1x20'
+      - series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders", proglog_consumer="idle"}'
+        values: '0x20'
+      - series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders", proglog_consumer="idle"}'
+        values: '7x20'
+      - series: 'proglog_logs_has_leader{job="proglog", instance="a", proglog_log="orders"}'
+        values: '1 0 1 0x17'
+      - series: 'proglog_logs_copies_missing{job="proglog", instance="a", proglog_log="orders"}'
+        values: '1x20'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ProglogConsumerStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: orders, proglog_consumer: billing}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogconsumerstuck
+              summary: 'billing does not advance in orders on a'
+              description: >-
+                Records wait for this consumer, and it has saved no new position. Look at its program. If it is gone for
+                good, delete its position with `proglog positions --delete`.
+      - eval_time: 4m
+        alertname: ProglogLogWithoutLeader
+      - eval_time: 6m
+        alertname: ProglogLogWithoutLeader
+        exp_alerts:
+          - exp_labels: {severity: critical, job: proglog, instance: a, proglog_log: orders}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#progloglogwithoutleader
+              summary: 'a knows no leader of orders'
+              description: >-
+                The log takes no appends. `proglog log describe` shows which of its copies are down.
+      - eval_time: 16m
+        alertname: ProglogCopyMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: orders}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogcopymissing
+              summary: 'a misses a copy of orders'
+              description: >-
+                One more failure stops the log. Start the node with that copy, or give the log another one with
+                `proglog log move`.

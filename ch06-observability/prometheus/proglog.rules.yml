@@ -134,6 +134,41 @@ groups:
             After that, clients and other nodes refuse new connections to it. Replace the files: the running server
             uses them within a second.
 
+      - alert: ProglogConsumerStuck
+        expr: |
+          proglog_consumer_lag{job="proglog"} > 0
+            and
+          proglog_consumer_position{job="proglog"} == (proglog_consumer_position{job="proglog"} offset 1m)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogconsumerstuck
+          summary: '{{ $labels.proglog_consumer }} does not advance in {{ $labels.proglog_log }} on {{ $labels.instance }}'
+          description: >-
+            Records wait for this consumer, and it has saved no new position. Look at its program. If it is gone for
+            good, delete its position with `proglog positions --delete`.
+
+      - alert: ProglogLogWithoutLeader
+        expr: proglog_logs_has_leader{job="proglog"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#progloglogwithoutleader
+          summary: '{{ $labels.instance }} knows no leader of {{ $labels.proglog_log }}'
+          description: >-
+            The log takes no appends. `proglog log describe` shows which of its copies are down.
+
+      - alert: ProglogCopyMissing
+        expr: proglog_logs_copies_missing{job="proglog"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogcopymissing
+          summary: '{{ $labels.instance }} misses a copy of {{ $labels.proglog_log }}'
+          description: >-
+            One more failure stops the log. Start the node with that copy, or give the log another one with
+            `proglog log move`.
+
       - alert: ProglogHeapNearlyFull
         expr: |
           sum by (job, instance) (jvm_memory_used_after_last_gc_bytes{job="proglog", jvm_memory_type="heap"})

@@ -26,7 +26,8 @@ podManagementPolicy: Parallel
 # More settings of every node, as in its settings file; `proglog config` lists all. The chart sets drain-delay to 3s.
 config: {}
 #  election-timeout: 2s
-#  retain-bytes: 100GiB
+#  retain-bytes: 100GiB # for each log
+#  max-log-copies: 100
 
 # The access list. Default: the image's, in which root may do everything.
 acl:

@@ -22,12 +22,12 @@ import proglog.Background;
 /// The series and labels that the rules and the dashboard name, compared with those of a server.
 final class ShippedSeriesTest {
 
-    /// Labels that Prometheus adds itself, and one that only nodes of chapter 10 have.
-    private static final Set<String> OTHER_LABELS = Set.of("job", "instance", "proglog_files");
+    /// Labels that Prometheus adds itself, and those that only nodes of chapter 10 have.
+    private static final Set<String> OTHER_LABELS =
+            Set.of("job", "instance", "proglog_files", "proglog_log", "proglog_consumer");
 
     /// The same of series. `AdminPortContentTest` looks for those of a node.
-    private static final Set<String> OTHER_SERIES =
-            Set.of("up", "proglog_files_newest", "proglog_certificate_expiry_seconds");
+    private static final String OTHER_SERIES = "up|proglog_(files|certificate|logs|consumer)_.*";
 
     @TempDir private static Path folder;
     private static ObservedTraffic traffic;
@@ -76,7 +76,7 @@ final class ShippedSeriesTest {
             Set<String> itsLabels = scraped.labels().get(series);
             if (itsLabels != null) {
                 labels.addAll(itsLabels);
-            } else if (!recorded.contains(series) && !OTHER_SERIES.contains(series)) {
+            } else if (!recorded.contains(series) && !series.matches(OTHER_SERIES)) {
                 missing.add(series);
             }
         }

@@ -26,6 +26,9 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.LogCursor;
 import proglog.OffsetOutOfRangeException;
+import proglog.loadbalance.Message;
+import proglog.loadbalance.MessageConsumer;
+import proglog.loadbalance.Proglog;
 
 /// Chapter 6's alerts, and whatever was written for the last release, find on a node as it is
 /// deployed what they ask for.
@@ -37,6 +40,9 @@ final class AdminPortContentTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/series.txt");
     private static final Path RULES =
             Path.of("..", "ch06-observability", "prometheus", "proglog.rules.yml");
+    private static final Path DASHBOARD =
+            Path.of("..", "ch06-observability", "grafana", "proglog.json");
+    private static final Pattern OF_NAMED_LOGS = Pattern.compile("proglog_(logs|consumer)_[a-z_]+");
     private static final Pattern IN_A_RULE = Pattern.compile("([a-z_]+)\\{job=");
     private static final Pattern SERIES = Pattern.compile("([a-zA-Z_]\\w*)(?:\\{(.*)})? .*");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
@@ -58,6 +64,12 @@ final class AdminPortContentTest {
                     follow(log);
                     return isRefused(() -> log.read(7)); // a failure has a series once it happened
                 });
+        try (Proglog root = agents.connect("root");
+                MessageConsumer billing = root.logs().create("orders").consumer("billing")) {
+            root.log("orders").append(Message.of("an order"));
+            billing.next();
+            billing.save();
+        }
     }
 
     @AfterAll
@@ -85,6 +97,19 @@ final class AdminPortContentTest {
                     .toList()
                     .containsAll(named);
         });
+    }
+
+    @Test
+    void hasEverySeriesOfNamedLogsThatTheDashboardShows() throws IOException {
+        List<String> shown =
+                OF_NAMED_LOGS
+                        .matcher(Files.readString(DASHBOARD))
+                        .results()
+                        .map(found -> found.group())
+                        .toList();
+
+        assertThat(shown).isNotEmpty();
+        assertThat(series().stream().map(one -> one.replaceFirst(" .*", ""))).containsAll(shown);
     }
 
     @Test
