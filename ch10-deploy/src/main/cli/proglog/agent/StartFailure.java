@@ -1,9 +1,13 @@
 package proglog.agent;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import proglog.HostPort;
 
 /// Turns an exception into a one-line message.
 public final class StartFailure {
@@ -23,5 +27,15 @@ public final class StartFailure {
             case Throwable other ->
                     String.valueOf(other.getMessage()).lines().findFirst().orElse("");
         };
+    }
+
+    // A node opens the port for clients last. Without this check it would join the cluster, perhaps
+    // win an election, and only then find that it cannot run.
+    static void requireFree(InetSocketAddress address) throws IOException {
+        try (ServerSocketChannel probe = ServerSocketChannel.open()) {
+            probe.bind(address);
+        } catch (IOException failure) {
+            throw new IOException("cannot listen on " + HostPort.of(address), failure);
+        }
     }
 }

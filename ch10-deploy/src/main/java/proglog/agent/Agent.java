@@ -1,11 +1,8 @@
 package proglog.agent;
 
 import io.grpc.BindableService;
-import io.opentelemetry.api.metrics.Meter;
-import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLog;
-import proglog.HostPort;
 import proglog.Task;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ReplicatedLog;
@@ -35,7 +31,6 @@ import proglog.observability.HealthMetrics;
 import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
-import proglog.security.MutualTls;
 import proglog.security.Security;
 
 /// A complete node: starts all components in order and closes them in reverse. For many threads.
@@ -92,7 +87,7 @@ public final class Agent implements AutoCloseable {
     private static Agent start(AgentConfig config, List<SettingView> settings, Parts parts)
             throws IOException {
         new DataDirectory(config.data()).prepare();
-        checkFree(config.rpcBind());
+        StartFailure.requireFree(config.rpcBind());
         Security clients =
                 parts.add(
                         Security.open(
@@ -101,7 +96,7 @@ public final class Agent implements AutoCloseable {
         NodeWiring wiring = NodeWiring.open(parts, clients, config.peer(), config.telemetry());
         Telemetry telemetry = wiring.telemetry();
         Health health = wiring.health();
-        showFiles(parts, telemetry.meter(), clients, wiring.peers());
+        FileMetrics.showAll(parts, telemetry.meter(), clients, wiring.peers());
         AdminServer admin =
                 parts.add(admin(config, clients, telemetry, health), AdminServer::close);
         if (config.probeBind().isPresent()) {
@@ -133,32 +128,6 @@ public final class Agent implements AutoCloseable {
         LogServer server = serve(wiring, config, node.log(), metered, named, backups);
         parts.add(logs, NamedLogs::handOver); // the first step of closing
         return new Agent(config, parts, health, node, server, admin);
-    }
-
-    // A node opens the port for clients last. Without this check it would join the cluster, perhaps
-    // win an election, and only then find that it cannot run.
-    private static void checkFree(InetSocketAddress address) throws IOException {
-        try (ServerSocketChannel probe = ServerSocketChannel.open()) {
-            probe.bind(address);
-        } catch (IOException failure) {
-            throw new IOException("cannot listen on " + HostPort.of(address), failure);
-        }
-    }
-
-    private static void showFiles(Parts parts, Meter meter, Security clients, MutualTls peers) {
-        parts.add(
-                FileMetrics.show(
-                        meter,
-                        Map.of(
-                                "access list", clients::hasNewestRules,
-                                "server certificate", clients.tls()::isNewest,
-                                "peer certificate", peers::isNewest)),
-                ObservableLongGauge::close);
-        parts.add(
-                FileMetrics.showExpiry(
-                        meter,
-                        Map.of("server certificate", clients.tls(), "peer certificate", peers)),
-                ObservableLongGauge::close);
     }
 
     private static LogServer serve(

@@ -8,7 +8,6 @@ import proglog.Bytes;
 import proglog.consensus.EngineKind;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
-import proglog.consensus.jraft.NodeFiles.LastEntry;
 import proglog.consensus.positions.PositionCommand;
 import proglog.named.StoppedLogs;
 
@@ -53,9 +52,7 @@ public record Restore(AgentConfig config) {
     /// Says how much the node has, to be compared with the other remaining nodes.
     public String comparison() throws IOException {
         requireJRaft();
-        LastEntry last = new NodeFiles(config.data()).lastEntry(config.node().consensus());
-        return "the last entry of node '%s' has term %s and index %s"
-                .formatted(config.node().self().name(), last.term(), last.index());
+        return LastEntries.of(config.node().consensus());
     }
 
     /// The id of the cluster after [#recover].

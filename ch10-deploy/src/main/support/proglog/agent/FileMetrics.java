@@ -6,7 +6,9 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import proglog.grpc.Parts;
 import proglog.security.MutualTls;
+import proglog.security.Security;
 
 /// Reports whether the reloaded files (access list, certificates) are in use in their newest
 /// version, and when certificates expire. After a failed reload the old version stays in use, so a
@@ -44,5 +46,22 @@ final class FileMetrics {
                                                 asked.record(
                                                         end.getEpochSecond(),
                                                         Attributes.of(FILES, files)))));
+    }
+
+    /// Shows both for the files of a node, until `parts` are closed.
+    static void showAll(Parts parts, Meter meter, Security clients, MutualTls peers) {
+        parts.add(
+                show(
+                        meter,
+                        Map.of(
+                                "access list", clients::hasNewestRules,
+                                "server certificate", clients.tls()::isNewest,
+                                "peer certificate", peers::isNewest)),
+                ObservableLongGauge::close);
+        parts.add(
+                showExpiry(
+                        meter,
+                        Map.of("server certificate", clients.tls(), "peer certificate", peers)),
+                ObservableLongGauge::close);
     }
 }

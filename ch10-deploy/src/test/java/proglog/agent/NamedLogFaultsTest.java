@@ -163,6 +163,35 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    void aNewNodeAtTheAddressOfALostOneTakesItsCopy() throws IOException {
+        agents.startThree();
+        try (Proglog client = agents.connect("root")) {
+            client.logs().create("orders").append(Message.of("kept"));
+            agents.stop("c");
+            agents.settings("d")
+                    .put(Setting.RAFT_PORT, agents.settings("c").get(Setting.RAFT_PORT));
+            agents.start("d");
+
+            Background.until(() -> beginsMove(client, "orders", "c"));
+
+            assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 3)))
+                    .containsExactly("a", "b", "d");
+            agents.stop("a");
+            assertThat(TestLogs.values(client.log("orders"))).containsExactly("kept");
+        }
+    }
+
+    // Until gossip has given up the lost node, the address has now one name and now the other.
+    private static boolean beginsMove(Proglog client, String log, String from) {
+        try {
+            client.logs().move(log, from, Optional.empty());
+            return true;
+        } catch (IllegalStateException _) {
+            return false;
+        }
+    }
+
+    @Test
     void aBackupHoldsAllLogsWithTheirPositions() throws Exception {
         Path file = folder.resolve("all.backup");
         Message order = Message.of("pen").withKey("4711");
@@ -227,6 +256,8 @@ final class NamedLogFaultsTest {
         }
         List.of("a", "b", "c").forEach(agents::stop);
 
+        assertThat(new Restore(agents.config("b")).comparison())
+                .containsPattern("\nthe last entry of its logs/\\w{16} has term");
         new Restore(agents.config("b")).recover();
 
         agents.settings("b").put(Setting.CLUSTER_ID, "proglog-2");

@@ -32,11 +32,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 import proglog.Background;
 import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.agent.v1.AgentGrpc;
 import proglog.agent.v1.BackupRequest;
+import proglog.console.Browser;
 import proglog.grpc.LogReplacedException;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Message;
@@ -423,6 +425,33 @@ final class NamedLogsTest {
         assertThat(agents.admin("b", "/console/logs/shown/value?offset=1").body()).isEqualTo("ink");
         assertThat(agents.admin("b", "/console/logs/shown/download?offset=0").body())
                 .contains("\"key\":\"4711\"");
+    }
+
+    @Test
+    @Tag("external")
+    void aBrowserChoosesALogAndSeesItsKeys() throws IOException {
+        root.logs()
+                .create("orders")
+                .append(Message.of("2 pencils").withKey("4711").withHeader("source", "shop"));
+        root.logs().create("payments");
+        try (Browser browser = Browser.start()) {
+            browser.become(1280, 1100, false);
+            browser.open(request("http", "c", "/console").build().uri().toString());
+            browser.await("the logs", () -> browser.texts("#logs button").contains("orders"));
+
+            browser.run("document.querySelector('[data-log=orders]').click()");
+            browser.find("#value").sendKeys("ink", Keys.ENTER);
+
+            browser.await(
+                    "its records",
+                    () -> browser.texts("#tail code").equals(List.of("ink", "47112 pencils")));
+            browser.screenshot(Path.of("/tmp/w/logs.png"));
+            browser.find("#tail li:last-child .offset").click();
+            browser.await("the value", () -> browser.texts("#record-value").contains("2 pencils"));
+            assertThat(browser.texts("#record-headers li"))
+                    .containsExactly("key: 4711", "source: shop");
+            assertThat(browser.complaints()).isEmpty();
+        }
     }
 
     @Test

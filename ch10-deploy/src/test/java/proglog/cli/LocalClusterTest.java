@@ -66,7 +66,6 @@ final class LocalClusterTest {
             escapesTheNamesOfConsumers(cli);
             savesNoPositionPastWhatItPrinted(cli);
             appendsNothingAfterARefusedLine(cli);
-            deletesAPosition(cli);
             assertThat(cli.run("backup", "--to", folder.resolve("backup").toString()).printed())
                     .startsWith("wrote ");
             Path piped = folder.resolve("piped");
@@ -78,6 +77,7 @@ final class LocalClusterTest {
             assertThat(cli.run("status")).extracting(TestCli.Result::exitCode).isEqualTo(1);
             assertThat(cli.run("start", killed.name()).exitCode()).isZero();
             Background.until(() -> cli.run("status").exitCode() == 0);
+            deletesAPosition(cli);
             keepsKeysInANamedLog(cli);
             managesANamedLog(cli);
 

@@ -71,9 +71,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
             throw Placement.refusal("only a cluster with the engine jraft has named logs");
         }
         var _ = node.editor().current(deadline);
-        if (!node.catalogue().isInUse()) {
-            requireAllUpgraded(true);
-        }
+        requireAllUpgraded();
         long requestId =
                 request.getRequestId() == 0
                         ? RANDOM.nextLong(1, Long.MAX_VALUE)
@@ -97,7 +95,10 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     // A node of an earlier version would misread the command, or stop at it.
-    private void requireAllUpgraded(boolean mustAnswer) {
+    private void requireAllUpgraded() {
+        if (node.catalogue().isInUse()) {
+            return;
+        }
         node.reports()
                 .askAll()
                 .forEach((name, answer) -> {
@@ -106,9 +107,9 @@ final class Administration extends LogsGrpc.LogsImplBase {
                                 "%s is of an earlier version, or still starting: upgrade all nodes first"
                                         .formatted(name));
                     }
-                    if (mustAnswer && answer.report().isEmpty()) {
+                    if (answer.report().isEmpty()) {
                         throw Placement.refusal(
-                                "%s does not say whether its version has named logs: all nodes must be up for the first one"
+                                "%s does not say whether it is upgraded: until the cluster has had a named log, all nodes must be up for this"
                                         .formatted(name));
                     }
                 });
@@ -162,10 +163,11 @@ final class Administration extends LogsGrpc.LogsImplBase {
     public void moveLog(MoveLogRequest request, StreamObserver<LogInfo> answers) {
         Calls.answer(
                 answers,
-                () ->
-                        change((all, log) ->
-                                node.placement(all)
-                                        .moved(log, request.getFrom(), request.getTo())));
+                () -> {
+                    var _ = node.reports().askAll(); // the target may have joined a moment ago
+                    return change((all, log) ->
+                            node.placement(all).moved(log, request.getFrom(), request.getTo()));
+                });
     }
 
     @Override
@@ -179,7 +181,10 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private LogState recovered(LogState log) {
-        if (log.getCopiesCount() == 1 && log.getGeneration() > 0) { // the call is repeated
+        if (log.getCopiesCount() == 1
+                && log.getGeneration() > 0
+                && log.getCopies(0).getPhase()
+                        != CopyState.Phase.PHASE_FENCED) { // the call is repeated
             return log;
         }
         List<String> left =
@@ -295,7 +300,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
         Calls.answer(
                 answers,
                 () -> {
-                    requireAllUpgraded(false);
+                    requireAllUpgraded();
                     positions.delete(request.getName(), LogService.deadline());
                     return DeletePositionResponse.getDefaultInstance();
                 });

@@ -89,7 +89,7 @@ final class Copy {
             waitsIn = Optional.empty();
             Optional<LogState> log = wanted();
             if (log.isEmpty()) {
-                files.delete();
+                discard();
                 isDeleted = true;
             } else if (failure.isPresent()) {
                 throw new IOException(failure.get());
@@ -113,12 +113,34 @@ final class Copy {
         }
     }
 
+    // The copy of an earlier generation may have records that the recovered log lacks.
+    private void discard() throws IOException {
+        Optional<LogState> log =
+                node.catalogue().state().getLogsMap().values().stream()
+                        .filter(one -> one.getId() == id)
+                        .findAny();
+        if (log.isEmpty()) {
+            files.delete();
+            files.deleteAside();
+        } else if (files.belongsToOtherThan(Copies.group(log.get()))) {
+            files.setAside();
+            logger.warn(
+                    "log '{}' was recovered without this copy, which is now in {}",
+                    log.get().getName(),
+                    files.aside());
+        } else {
+            files.delete();
+        }
+    }
+
     private void advance(LogState log, CopyState copy) throws IOException {
-        boolean isClaimed = copy.getTicket() != 0 && files.hasTicket(copy.getTicket());
+        boolean isClaimed =
+                files.ticket().equals(Optional.of(copy.getTicket()))
+                        && (copy.getPhase() != Phase.PHASE_VOTER || files.hasLog());
         if (copy.getPhase() == Phase.PHASE_SEED) {
             seed(log, copy);
         } else if (!isClaimed && !copy.getIsLeaving()) {
-            claim(log);
+            claim(log, copy);
         } else if (isClaimed && copy.getPhase() != Phase.PHASE_FENCED) {
             open(log, copy);
         } else {
@@ -126,10 +148,15 @@ final class Copy {
         }
     }
 
-    // Only a founder that has never had a ticket is known never to have voted.
-    private void claim(LogState log) throws IOException {
-        files.setAside();
-        long ticket = files.newTicket();
+    // Only a founder that has never had a ticket is known never to have voted. A ticket whose
+    // proposal is in doubt is proposed again, here and in `seed`, for that may still be committed.
+    private void claim(LogState log, CopyState seen) throws IOException {
+        Optional<Long> proposed =
+                files.ticket().filter(own -> own != seen.getTicket() && !files.hasLog());
+        if (proposed.isEmpty()) {
+            files.setAside();
+        }
+        long ticket = proposed.isPresent() ? proposed.get() : files.newTicket();
         node.editor()
                 .edit(
                         log,
@@ -159,7 +186,8 @@ final class Copy {
                     new NodeFiles(files.directory())
                             .recover(node.config(log, copy), Copies.group(log));
         }
-        long ticket = files.newTicket();
+        Optional<Long> proposed = files.ticket();
+        long ticket = proposed.isPresent() ? proposed.get() : files.newTicket();
         node.editor()
                 .edit(
                         log,

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.consensus.engine.DirectoryOwner;
@@ -54,12 +55,20 @@ record CopyFiles(Path directory) {
         return directory.resolveSibling(directory.getFileName() + ASIDE);
     }
 
-    boolean hasTicket(long ticket) throws IOException {
+    /// Its ticket; empty if there is none that can be read.
+    Optional<Long> ticket() throws IOException {
         return Files.exists(ticketFile())
-                && Bytes.wrap(Files.readAllBytes(ticketFile()))
-                        .toUtf8()
-                        .strip()
-                        .equals(String.valueOf(ticket));
+                ? Optional.of(Bytes.wrap(Files.readAllBytes(ticketFile())).toUtf8().strip())
+                        .filter(text -> text.matches("[1-9]\\d{0,18}"))
+                        .map(Long::parseUnsignedLong)
+                : Optional.empty();
+    }
+
+    /// Whether it has the log of another Raft group than `group`.
+    boolean belongsToOtherThan(String group) throws IOException {
+        return hasLog()
+                && ticket().isPresent()
+                && !DirectoryOwner.read(directory).clusterId().equals(group);
     }
 
     /// Writes a new ticket, durably, and returns it.
@@ -93,6 +102,9 @@ record CopyFiles(Path directory) {
             DurableFiles.syncDirectory(directory);
         }
         delete(directory);
+    }
+
+    void deleteAside() throws IOException {
         delete(aside());
     }
 

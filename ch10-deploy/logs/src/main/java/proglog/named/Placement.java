@@ -107,7 +107,7 @@ record Placement(
         copies.sort(
                 Comparator.comparing(CopyState::getIsLeaving)
                         .thenComparing(copy -> !isUp.test(copy.getNode()))
-                        .thenComparing(copy -> otherLogsLedBy(copy.getNode(), log)));
+                        .thenComparingLong(copy -> otherLogsLedBy(copy.getNode(), log)));
         return log.toBuilder().clearCopies().addAllCopies(copies).build();
     }
 
@@ -127,8 +127,8 @@ record Placement(
                 .filter(node -> Copies.on(log, node.name()).isEmpty() && hasRoom(node.name()))
                 .sorted(
                         Comparator.comparing((ClusterNode node) -> !isUp.test(node.name()))
-                                .thenComparing(node -> copies(node.name()))
-                                .thenComparing(node -> otherLogsLedBy(node.name(), log)));
+                                .thenComparingLong(node -> copies(node.name()))
+                                .thenComparingLong(node -> otherLogsLedBy(node.name(), log)));
     }
 
     private boolean hasRoom(String node) {

@@ -132,15 +132,20 @@ final class Steward {
         List<CopyState> staying =
                 log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).toList();
         for (CopyState copy : staying) {
-            if (copy.getPhase() == Phase.PHASE_FENCED && copy.getTicket() != 0) {
-                return Optional.of(() -> admit(log, copy));
+            Optional<ClusterNode> place = reports.node(copy.getNode());
+            if (copy.getPhase() == Phase.PHASE_FENCED
+                    && copy.getTicket() != 0
+                    && place.isPresent()) {
+                return Optional.of(() -> admit(log, copy, place.get()));
             }
         }
         for (CopyState copy : staying) {
             Optional<ClusterNode> place = reports.node(copy.getNode());
             boolean lacksVote =
                     copy.getPhase() == Phase.PHASE_JOINING
-                            || (Copies.votes(copy) && place.filter(voters::contains).isEmpty());
+                            || (Copies.votes(copy)
+                                    && !votesOf(copy.getNode(), voters)
+                                            .equals(place.stream().toList()));
             if (lacksVote && place.isPresent() && reports.isFit(log, copy.getNode())) {
                 return Optional.of(() -> add(log, copy, place.get()));
             }
@@ -153,11 +158,27 @@ final class Steward {
                 : Optional.empty();
     }
 
+    // A node that has moved has two until its former address is removed.
+    private static List<ClusterNode> votesOf(String name, List<ClusterNode> voters) {
+        return voters.stream().filter(voter -> voter.name().equals(name)).toList();
+    }
+
     // As in chapter 8's Rejoin: a deposed leader may not know of a vote, and the removal of a node
-    // without one fails while another change is pending.
-    private void admit(LogState log, CopyState copy) {
+    // without one fails while another change is pending. Raft counts votes by address, so a lost
+    // node whose address the copy has taken over must lose its vote, too.
+    private void admit(LogState log, CopyState copy, ClusterNode place) {
         await(raft.barrier());
         await(raft.removeVoter(copy.getNode()));
+        Optional<ClusterNode> other =
+                raft.nodes().stream()
+                        .filter(voter ->
+                                voter.name().equals(place.name())
+                                        || voter.raftAddress().equals(place.raftAddress()))
+                        .findAny();
+        if (other.isPresent()) {
+            await(raft.removeVoter(other.get().name())); // and the next step looks again
+            return;
+        }
         node.editor().edit(log, now -> Copies.advanced(now, copy, Phase.PHASE_JOINING));
     }
 

@@ -21,6 +21,15 @@ public record StoppedLogs(ConsensusConfig node) {
         return Node.config(node, id);
     }
 
+    /// The configurations of all copies that the node has.
+    public List<ConsensusConfig> copies() throws IOException {
+        return CopyFiles.ids(node.directory()).stream()
+                .filter(id -> CopyFiles.of(node.directory(), id).hasLog())
+                .sorted()
+                .map(this::copy)
+                .toList();
+    }
+
     /// The commands with which a new cluster begins after a restore: it has the logs `ids`, with
     /// their files on this node, and no others.
     public List<Bytes> afterRestore(Set<Long> ids) {

@@ -1,0 +1,51 @@
+package proglog.loadbalance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import proglog.Bytes;
+import proglog.logs.v1.Envelope;
+
+final class MessageTest {
+
+    private static final Message ORDER =
+            Message.of("pen").withKey("").withHeader("by", "a").withHeader("by", "b");
+
+    @Test
+    void isTheEnvelopeOfTheProto() throws IOException {
+        Envelope envelope = Envelope.parseFrom(ORDER.toEnvelope().toByteArray());
+        Envelope stored =
+                envelope.toBuilder().setCondition(ByteString.copyFromUtf8("skipped")).build();
+
+        assertThat(envelope.getValue().toStringUtf8()).isEqualTo("pen");
+        assertThat(Message.ofEnvelope(Bytes.wrap(stored.toByteArray()))).isEqualTo(ORDER);
+    }
+
+    @Test
+    void readsAnEnvelopeInsideALargerArray() {
+        byte[] around = new byte[100];
+        ORDER.toEnvelope().copyTo(around, 7);
+
+        assertThat(Message.ofEnvelope(Bytes.wrap(around).slice(7, ORDER.toEnvelope().length())))
+                .isEqualTo(ORDER);
+    }
+
+    @Test
+    void givesTheLastHeaderOfAName() {
+        assertThat(ORDER.header("by")).contains(Bytes.utf8("b"));
+        assertThat(ORDER.header("to")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"12", "120561", "12ffffffff0f", "0c", "220108"})
+    void refusesWhatIsNoEnvelope(String hex) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Message.ofEnvelope(Bytes.wrap(HexFormat.of().parseHex(hex))));
+    }
+}

@@ -1,0 +1,130 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import proglog.Bytes;
+import proglog.CorruptLogException;
+import proglog.OffsetRange;
+import proglog.consensus.StateMachine;
+import proglog.named.v1.Change;
+import proglog.named.v1.LogState;
+import proglog.named.v1.Reseed;
+
+final class CatalogueTest {
+
+    private static final LogState ORDERS =
+            LogState.newBuilder().setName("orders").setId(7L << 32 | 1).build();
+    private static final LogState PAYMENTS =
+            LogState.newBuilder().setName("payments").setId(7L << 32 | 2).build();
+
+    private final Catalogue catalogue = new Catalogue(() -> {});
+    private final DefaultLog log = new DefaultLog();
+    private final StateMachine<OffsetRange> machine = catalogue.beside(log);
+
+    private static final class DefaultLog implements StateMachine<OffsetRange> {
+
+        private byte[] state = {1, 2};
+
+        @Override
+        public OffsetRange apply(long index, Bytes command) {
+            return new OffsetRange(0, 1);
+        }
+
+        @Override
+        public void snapshot(OutputStream target) throws IOException {
+            target.write(state);
+        }
+
+        @Override
+        public void restore(InputStream source) throws IOException {
+            state = source.readAllBytes();
+        }
+    }
+
+    private void apply(long index, Change.Builder change) {
+        machine.apply(index, Catalogue.command(change.build()));
+    }
+
+    private byte[] snapshot() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        machine.snapshot(bytes);
+        return bytes.toByteArray();
+    }
+
+    @Test
+    void addsNothingToTheSnapshotOfAClusterWithoutNamedLogs() throws IOException {
+        assertThat(snapshot()).containsExactly(1, 2);
+    }
+
+    @Test
+    void keepsTheFormatOfItsSnapshot() throws IOException {
+        apply(5, Change.newBuilder().setPut(ORDERS).setPlacement(0));
+        byte[] stored =
+                HexFormat.of()
+                        .parseHex(
+                                "0300000026"
+                                        + "0d0700000010051a1d0a066f7264657273"
+                                        + "12130a066f72646572731101000000070000002005"
+                                        + "0102");
+        assertThat(snapshot()).isEqualTo(stored);
+
+        Catalogue restored = new Catalogue(() -> {});
+        log.state = new byte[0];
+        restored.beside(log).restore(new ByteArrayInputStream(stored));
+
+        assertThat(restored.state()).isEqualTo(catalogue.state());
+        assertThat(log.state).containsExactly(1, 2);
+    }
+
+    @Test
+    void ignoresAChangeOfALogThatHasChangedMeanwhile() {
+        apply(5, Change.newBuilder().setPut(ORDERS).setPlacement(0));
+        LogState seen = catalogue.find("orders").orElseThrow();
+        apply(6, Change.newBuilder().setPut(seen.toBuilder().setRetainBytes(1)));
+
+        apply(7, Change.newBuilder().setDelete(seen));
+
+        assertThat(catalogue.find("orders").map(LogState::getRetainBytes)).contains(1L);
+    }
+
+    // Both were placed by the same count of copies, and might exceed a node's limit together.
+    @Test
+    void takesOneOfTwoCreationsThatHaveNotSeenEachOther() {
+        apply(5, Change.newBuilder().setPut(ORDERS).setPlacement(0));
+        apply(6, Change.newBuilder().setPut(PAYMENTS).setPlacement(0));
+
+        assertThat(catalogue.state().getLogsMap()).containsOnlyKeys("orders");
+    }
+
+    @Test
+    void forgetsTheLogsThatABackupLacks() {
+        apply(5, Change.newBuilder().setPut(ORDERS).setPlacement(0));
+        apply(6, Change.newBuilder().setPut(PAYMENTS).setPlacement(5));
+
+        apply(
+                7,
+                Change.newBuilder()
+                        .setReseed(
+                                Reseed.newBuilder()
+                                        .setNode("a")
+                                        .setKeepsOnly(true)
+                                        .addIds(ORDERS.getId())));
+
+        assertThat(catalogue.state().getLogsMap()).containsOnlyKeys("orders");
+        assertThat(catalogue.find("orders").map(Copies::group)).contains("log-700000001-1");
+    }
+
+    @Test
+    void stopsAtAChangeOfALaterVersion() {
+        assertThatThrownBy(() -> apply(5, Change.newBuilder()))
+                .isInstanceOf(CorruptLogException.class);
+    }
+}

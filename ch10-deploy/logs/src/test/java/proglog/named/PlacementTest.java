@@ -1,0 +1,92 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import proglog.consensus.ClusterNode;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+
+final class PlacementTest {
+
+    private final CatalogueState.Builder all = CatalogueState.newBuilder();
+    private final Set<String> down = new HashSet<>();
+
+    private Placement placement(int nodes) {
+        return new Placement(
+                all.build(),
+                IntStream.range(0, nodes)
+                        .mapToObj(i -> new ClusterNode("n" + i, "h:1" + i, "h:2" + i))
+                        .toList(),
+                node -> !down.contains(node),
+                _ -> 64);
+    }
+
+    private LogState create(int nodes) {
+        int id = all.getLogsCount();
+        LogState log =
+                placement(nodes)
+                        .founded(LogState.newBuilder().setName("log" + id).setId(id).build());
+        all.putLogs(log.getName(), log);
+        return log;
+    }
+
+    private static List<String> nodes(LogState log) {
+        return log.getCopiesList().stream().map(CopyState::getNode).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6, 9})
+    void spreadsCopiesAndLeaders(int nodes) {
+        IntStream.range(0, 10 * nodes).forEach(_ -> create(nodes));
+
+        assertThat(IntStream.range(0, nodes).mapToLong(i -> placement(nodes).copies("n" + i)))
+                .containsOnly(30L);
+        var led =
+                all.getLogsMap().values().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        log -> nodes(log).getFirst(), Collectors.counting()));
+        assertThat(led.values())
+                .hasSize(nodes)
+                .allSatisfy(count -> assertThat(count).isBetween(9L, 11L));
+    }
+
+    @Test
+    void takesANodeThatIsDownOnlyForWantOfOthersAndNeverAsLeader() {
+        down.add("n0");
+
+        assertThat(nodes(create(4))).doesNotContain("n0");
+        assertThat(nodes(create(3))).endsWith("n0");
+    }
+
+    @Test
+    void aMoveAddsACopyThatMayNotVoteAndCanBeRepeated() {
+        LogState moving = placement(4).moved(create(3), "n0", "");
+
+        assertThat(Copies.on(moving, "n3").filter(copy -> !Copies.votes(copy))).isPresent();
+        assertThat(Copies.on(moving, "n0").filter(CopyState::getIsLeaving)).isPresent();
+        assertThat(placement(4).moved(moving, "n0", "")).isEqualTo(moving);
+    }
+
+    @Test
+    void refusesAMoveToANodeThatCannotTakeTheCopy() {
+        LogState log = create(3);
+        down.add("n3");
+
+        assertThatThrownBy(() -> placement(4).moved(log, "n0", "n1"))
+                .hasMessageContaining("already");
+        assertThatThrownBy(() -> placement(4).moved(log, "n0", "n3")).hasMessageContaining("is up");
+        assertThatThrownBy(() -> placement(4).moved(log, "n0", ""))
+                .hasMessageContaining("add a node");
+    }
+}

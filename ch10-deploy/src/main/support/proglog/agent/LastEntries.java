@@ -1,0 +1,30 @@
+package proglog.agent;
+
+import java.io.IOException;
+import java.util.StringJoiner;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.jraft.NodeFiles;
+import proglog.consensus.jraft.NodeFiles.LastEntry;
+import proglog.named.StoppedLogs;
+
+/// Says where the logs of a stopped node end, so that an operator can compare nodes.
+final class LastEntries {
+
+    private LastEntries() {}
+
+    /// A line for the default log of `node`, and one for each copy of a named log.
+    static String of(ConsensusConfig node) throws IOException {
+        StringJoiner lines = new StringJoiner(System.lineSeparator());
+        lines.add(line("node '%s'".formatted(node.self().name()), node));
+        for (ConsensusConfig copy : new StoppedLogs(node).copies()) {
+            lines.add(line("its " + node.directory().relativize(copy.directory()), copy));
+        }
+        return lines.toString();
+    }
+
+    private static String line(String owner, ConsensusConfig log) throws IOException {
+        LastEntry last = new NodeFiles(log.directory()).lastEntry(log);
+        return "the last entry of %s has term %s and index %s"
+                .formatted(owner, last.term(), last.index());
+    }
+}
