@@ -15,7 +15,7 @@ if "%COMMAND%"=="-h" set "COMMAND=help"
 if "%COMMAND%"=="--version" set "COMMAND=version"
 shift
 for %%c in (run example bench docs book install) do for %%h in (--help -h) do if "%%c %%h"=="%COMMAND% %~1" set "COMMAND=help"
-for %%c in (help version jdk up down status kill start logs run example produce consume offsets servers health certs log init serve config backup restore recover completion bench simulate torture image docs book test install) do if "%%c"=="%COMMAND%" goto do_%COMMAND%
+for %%c in (help version jdk up down status kill start logs run example produce consume offsets positions servers health certs log init serve config backup restore recover completion bench simulate torture image docs book test install) do if "%%c"=="%COMMAND%" goto do_%COMMAND%
 
 >&2 echo proglog: unknown command '%COMMAND%'. proglog help lists them all
 exit /b 2
@@ -51,6 +51,7 @@ exit /b 0
 :do_recover
 :do_completion
 set "MODULE=ch10-deploy"
+if "%PROGLOG_ACL%"=="%ROOT%\ch05-security\acl" set "PROGLOG_ACL=%ROOT%\ch10-deploy\logs\acl"
 set "MAIN=proglog.cli.Main %COMMAND%"
 goto start
 
@@ -102,6 +103,7 @@ set "MAIN=proglog.security.CertsCommand"
 goto start
 
 :do_log
+if not "%~1"=="dump" if not "%~1"=="verify" if not "%~1"=="--version" goto do_up
 set "MODULE=ch03-storage"
 set "MAIN=proglog.storage.LogCommand"
 goto start
@@ -147,7 +149,7 @@ call "%ROOT%\tools\launcher\launcher.cmd" javac.exe || exit /b 3
 set "GOAL=install"
 if "%~1"=="--to" set "GOAL=-Dmaven.install.skip -DaltDeploymentRepository=proglog::file:///%~f2 deploy"
 cd /d "%ROOT%"
-call mvnw.cmd -B -q -DskipTests -pl ch09-loadbalance/client,tools/bom %GOAL% || exit /b 4
+call mvnw.cmd -B -q -DskipTests -Derrorprone.skip -pl ch10-deploy/test-kit,tools/bom -am %GOAL% || exit /b 4
 exit /b 0
 
 :do_image
@@ -206,7 +208,7 @@ exit /b 0
 
 rem Maven leaves the file target\built behind, dated when that build began.
 :is_built
-powershell -NoProfile -Command "Set-Location -LiteralPath $env:ROOT; $b = Get-Item ($env:MODULE + '/target/built') -ErrorAction Ignore; if (-not $b -or (Get-ChildItem pom.xml, */pom.xml, ($env:MODULE + '/pom.xml'), */src/main, ch08-consensus/engines/*/pom.xml, ch08-consensus/engines/*/src/main, ($env:MODULE + '/src/main') -Recurse | Where-Object LastWriteTime -gt $b.LastWriteTime | Select-Object -First 1)) { exit 1 }"
+powershell -NoProfile -Command "Set-Location -LiteralPath $env:ROOT; $b = Get-Item ($env:MODULE + '/target/built') -ErrorAction Ignore; if (-not $b -or (Get-ChildItem pom.xml, */pom.xml, ($env:MODULE + '/pom.xml'), */src/main, ch08-consensus/engines/*/pom.xml, ch08-consensus/engines/*/src/main, ch10-deploy/logs/pom.xml, ch10-deploy/logs/src/main, ($env:MODULE + '/src/main') -Recurse | Where-Object LastWriteTime -gt $b.LastWriteTime | Select-Object -First 1)) { exit 1 }"
 exit /b %ERRORLEVEL%
 
 :build

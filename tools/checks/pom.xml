@@ -72,6 +72,22 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>proglog-test</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.proglog</groupId>
+          <artifactId>proglog-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>example-one-value</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
@@ -214,6 +230,8 @@
                 <dependency>dev.proglog:ch07-discovery</dependency>
                 <dependency>dev.proglog:ch09-loadbalance</dependency>
                 <dependency>dev.proglog:ch10-deploy</dependency>
+                <dependency>dev.proglog:proglog-test</dependency>
+                <dependency>org.testcontainers:testcontainers</dependency>
                 <dependency>dev.proglog:example-one-value</dependency>
                 <dependency>dev.proglog:example-graft</dependency>
                 <dependency>dev.proglog:example-kv</dependency>

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ final class DirectAppendsTest {
         final CountDownLatch interrupted = new CountDownLatch(1);
         final Thread begunOn = Thread.currentThread();
         volatile Runnable action = () -> {};
-        volatile Thread awaitedOn;
+        volatile @Nullable Thread awaitedOn;
 
         void complete(long offset) {
             result.complete(new OffsetRange(offset, offset + 1));

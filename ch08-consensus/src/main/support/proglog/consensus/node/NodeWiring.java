@@ -34,7 +34,6 @@ import proglog.security.Authorizer;
 import proglog.security.MutualTls;
 import proglog.security.Security;
 import proglog.security.TlsFiles;
-import proglog.v1.LogGrpc;
 
 /// Starts what every node has around its log, and adds each part to the [Parts] that close it. The
 /// nodes of chapters 8 to 10 call [#open], [#join] and [#serve] in this order, and start their own
@@ -124,7 +123,7 @@ public final class NodeWiring {
                         .intercept(new AcknowledgementTrailers());
         services.forEach(guarded::serve);
         if (services.stream().anyMatch(LogService.class::isInstance)) { // another one might block
-            guarded.handleDirectly(LogGrpc.getProduceStreamMethod().getFullMethodName());
+            guarded.handleDirectly("log.v1.Log/ProduceStream");
         }
         LogServer server = parts.add(guarded.start(bind), LogServer::close);
         health.listen(server::serving);

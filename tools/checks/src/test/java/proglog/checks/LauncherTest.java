@@ -146,20 +146,20 @@ final class LauncherTest {
 
     @Test
     void installsTheClientLibrary() throws IOException, InterruptedException {
-        assertThat(proglog(withJdk(), "install").printed())
-                .endsWith("client:0.1.0-SNAPSHOT is in your Maven repository\n");
-        assertThat(proglog(withJdk(), "install", "--to", "a folder").printed())
-                .endsWith("client:0.1.0-SNAPSHOT is in %s/a folder\n".formatted(tree));
-        assertThat(proglog(withJdk(), "install", "here").exitCode()).isEqualTo(2);
+        program(
+                Files.createDirectories(tree.resolve("ch10-deploy")).resolve("repository"),
+                "#!/bin/sh\necho \"copies to $1\"");
 
+        assertThat(proglog(withJdk(), "install", "--to", "a folder").printed())
+                .contains("copies to %s/a folder\n".formatted(tree))
+                .endsWith("0.1.0-SNAPSHOT, are in %s/a folder\n".formatted(tree));
         assertThat(mavenCalls())
-                .hasSize(2)
-                .allMatch(call -> call.contains("-pl ch09-loadbalance/client,tools/bom "));
-        assertThat(mavenCalls().getFirst()).contains(" install ");
-        assertThat(mavenCalls().getLast())
-                .contains(
-                        " -Dmaven.install.skip -DaltDeploymentRepository=proglog::file://%s/a folder deploy "
-                                .formatted(tree));
+                .singleElement()
+                .asString()
+                .contains("-pl ch10-deploy/test-kit,tools/bom -am package");
+        assertThat(proglog(withJdk(), "install").printed())
+                .containsPattern("copies to maven .*settings.localRepository");
+        assertThat(proglog(withJdk(), "install", "here").exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -32,8 +32,8 @@ import proglog.Bytes;
 record Layers(String root) {
 
     private static final String GRPC_ENDS =
-            "proglog\\.(grpc\\.(LogServer|CallThreads|ConnectionLimiter)|consensus\\.PeerChannel"
-                    + "|loadbalance\\.BalancedChannel)(\\$.*)?";
+            "proglog\\.(grpc\\.(LogServer|CallThreads|ConnectionLimiter)|consensus\\.(PeerConnection|PeerPort|LinkClient)"
+                + "|loadbalance\\.BalancedChannel)(\\$.*)?";
 
     private static final String JDK_WITH_EFFECTS =
             "java\\.lang\\.(Thread|System|Runtime|Process\\w*|IO)(\\$.*)?"
@@ -62,6 +62,9 @@ record Layers(String root) {
                                 "consensus",
                                 "loadbalance",
                                 "cluster",
+                                "logs",
+                                "named",
+                                "test",
                                 "agent",
                                 "cli",
                                 "console",
@@ -74,20 +77,36 @@ record Layers(String root) {
                                 "v1",
                                 "consensus.jraft",
                                 "cluster",
+                                "logs",
+                                "loadbalance",
+                                "named",
                                 "agent",
                                 "console.v1",
                                 "bench")),
                 entry(
                         "messages stay behind gRPC",
-                        staysIn(root + ".v1..", "grpc", "v1", "loadbalance", "cli", "bench")),
+                        staysIn(
+                                root + ".v1..",
+                                "grpc",
+                                "v1",
+                                "loadbalance",
+                                "logs",
+                                "named",
+                                "cli",
+                                "bench")),
                 entry(
-                        "messages of the cluster stay in chapter 9",
-                        staysIn(root + ".cluster..", "cluster", "loadbalance")),
+                        "messages of the cluster stay in chapter 9 and the named logs",
+                        staysIn(root + ".cluster..", "cluster", "loadbalance", "logs", "named")),
                 entry("BouncyCastle makes certificates", staysIn("org.bouncycastle..", "security")),
                 entry("jCasbin decides access", staysIn("org.casbin..", "security")),
                 entry(
                         "OpenTelemetry observes",
-                        staysIn("io.opentelemetry..", "observability", "consensus", "agent")),
+                        staysIn(
+                                "io.opentelemetry..",
+                                "observability",
+                                "consensus",
+                                "named",
+                                "agent")),
                 entry(
                         "Prometheus observes",
                         staysIn(
@@ -255,6 +274,8 @@ record Layers(String root) {
                         "..jmh_generated..",
                         "proglog.v1",
                         "proglog.cluster.v1",
+                        "proglog.logs.v1",
+                        "proglog.named.v1",
                         "proglog.agent.v1",
                         "proglog.console.v1",
                         "proglog.bench.etcd.v3")

@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -80,7 +81,7 @@ final class SharedLink {
             reason = failure;
         } finally {
             close();
-            for (String group : attached.keySet()) {
+            for (String group : List.copyOf(attached.keySet())) {
                 Attached left = attached.remove(group);
                 if (left != null) {
                     left.receiver().closed(reason);

@@ -49,7 +49,7 @@ final class PeerLinkTest {
     private volatile CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
     private PeerNetwork there;
 
-    private class End implements PeerLink.Receiver {
+    private static class End implements PeerLink.Receiver {
 
         final PeerLink link;
         final List<PeerLink.Frame> frames = new CopyOnWriteArrayList<>();
