@@ -30,6 +30,7 @@ const tasks = chapters.map((file) => file.replace('README.md', 'TASKS.md'))
 const decisions = files('docs/decisions', /^\d{4}-.*\.md$/)
 const RUN = [
   'docs/installing.md',
+  'docs/logs.md',
   'docs/clients.md',
   'docs/java-client.md',
   'docs/settings.md',
@@ -48,7 +49,7 @@ const RUN = [
   '.github/SECURITY.md',
   'CHANGELOG.md',
 ]
-const MEASURED = ['docs/performance.md', 'docs/torture.md', 'docs/mutations.md']
+const MEASURED = ['docs/performance.md', 'docs/scale.md', 'docs/torture.md', 'docs/mutations.md']
 const placed = new Set([...RUN, ...MEASURED, 'docs/architecture.md'])
 
 // A group of the navigation: a title and pages, which are files of the repository or made by the build ("/glossary").

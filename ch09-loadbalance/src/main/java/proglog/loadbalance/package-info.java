@@ -17,7 +17,8 @@
 ///
 /// ## What it leaves out
 ///
-/// - Partitions. One log has one leader, so more servers do not take more appends.
+/// - Partitions. One log has one leader, so more servers take more appends only with several logs
+///   ([NamedLog], which chapter 10 serves).
 /// - Consumer groups. The cluster stores a position for each name, but does not share out records.
 /// - Producer ids that outlive a process. A program that crashes and sends its values again stores
 ///   them twice.
