@@ -429,7 +429,7 @@ final class NamedLogsTest {
 
     @Test
     @Tag("external")
-    void aBrowserChoosesALogAndSeesItsKeys() throws IOException {
+    void aBrowserChoosesALogAndSeesItsKeys() {
         root.logs()
                 .create("orders")
                 .append(Message.of("2 pencils").withKey("4711").withHeader("source", "shop"));
@@ -445,7 +445,6 @@ final class NamedLogsTest {
             browser.await(
                     "its records",
                     () -> browser.texts("#tail code").equals(List.of("ink", "47112 pencils")));
-            browser.screenshot(Path.of("/tmp/w/logs.png"));
             browser.find("#tail li:last-child .offset").click();
             browser.await("the value", () -> browser.texts("#record-value").contains("2 pencils"));
             assertThat(browser.texts("#record-headers li"))
