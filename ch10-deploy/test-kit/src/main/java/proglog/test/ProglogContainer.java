@@ -29,7 +29,7 @@ import proglog.loadbalance.Proglog;
 public final class ProglogContainer extends GenericContainer<ProglogContainer> {
 
     private static final int PORT = 8400;
-    private static final int PROBE_PORT = 8404;
+    private static final int ADMIN_PORT = 8403;
     private static final Duration START = Duration.ofMinutes(2);
     private static final String MADE = "/var/lib/proglog/certs";
     private static final List<String> FILES =
@@ -47,14 +47,14 @@ public final class ProglogContainer extends GenericContainer<ProglogContainer> {
     /// A container of `image`, which `./proglog image` builds.
     public ProglogContainer(String image) {
         super(DockerImageName.parse(image));
-        withExposedPorts(PORT, PROBE_PORT)
+        withExposedPorts(PORT, ADMIN_PORT)
                 .withEnv("PROGLOG_NODE_NAME", "test")
                 .withEnv("PROGLOG_BOOTSTRAP", "true")
                 .withEnv("PROGLOG_ADVERTISE_ADDR", "127.0.0.1")
-                .withEnv("PROGLOG_PROBE_PORT", String.valueOf(PROBE_PORT))
+                .withEnv("PROGLOG_ADMIN_OPEN", "true")
                 .waitingFor(
                         Wait.forHttp("/health/ready")
-                                .forPort(PROBE_PORT)
+                                .forPort(ADMIN_PORT)
                                 .withStartupTimeout(START));
     }
 
