@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 import proglog.StandardOutput;
 import proglog.agent.ByteSize;
 import proglog.agent.SettingType;
+import proglog.grpc.NotPermittedException;
 import proglog.grpc.TimeSpan;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
@@ -58,7 +59,14 @@ final class NamedLogCommands {
 
         @Override
         final int run(ClusterConnection cluster) throws IOException {
-            run(cluster.cluster().logs(), name);
+            try {
+                run(cluster.cluster().logs(), name);
+            } catch (NotPermittedException refused) {
+                note(
+                        "the access list grants a named log by a line like: p, root, logs/%s, manage"
+                                .formatted(name));
+                throw refused;
+            }
             StandardOutput.requireWritten(out());
             return ExitCode.OK;
         }
