@@ -20,6 +20,9 @@ final class RealPrometheusTest {
     private static final List<String> OF_A_BUSY_MACHINE =
             List.of("ProglogSlowSync", "ProglogSlowAppend", "ProglogCollectsGarbage");
 
+    // `AdminPortContentTest` looks for these series on a node.
+    private static final String OF_CHAPTER_10 = ".*proglog_(logs|consumer)_.*";
+
     @TempDir private Path folder;
 
     @Test
@@ -69,6 +72,7 @@ final class RealPrometheusTest {
         }
         for (Shipped.Query query : Shipped.panelQueries()) {
             if (!query.promQl().contains("UNKNOWN|")
+                    && !query.promQl().matches(OF_CHAPTER_10)
                     && prometheus.query(query.promQl()).at("/data/result").isEmpty()) {
                 unanswered.add(query + ": nothing");
             }
