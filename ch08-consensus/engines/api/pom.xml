@@ -17,7 +17,7 @@
 
   <properties>
     <!-- -Ppit; docs/mutations.md has the reasons -->
-    <pit.excludedClasses>*.PeerChannel*</pit.excludedClasses>
+    <pit.excludedClasses>*.PeerConnection*</pit.excludedClasses>
   </properties>
 
   <dependencies>

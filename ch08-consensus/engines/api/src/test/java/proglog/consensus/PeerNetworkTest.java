@@ -143,7 +143,7 @@ final class PeerNetworkTest {
     @Tag("seconds")
     void reachesANodeAsSoonAsItIsBack() throws IOException {
         TestCertificates certificates = TestCertificates.make(folder);
-        try (LoggedLines logged = LoggedLines.of(PeerChannel.class.getName());
+        try (LoggedLines logged = LoggedLines.of(PeerConnection.class.getName());
                 PeerNetwork b = certificates.network("ours")) {
             PeerNetwork first = certificates.network("ours");
             listen(first, 0);
