@@ -1,7 +1,7 @@
 package proglog.named;
 
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
@@ -31,11 +31,11 @@ final class Copies {
     }
 
     /// `log` with `change` applied to its copy on `node`.
-    static LogState with(LogState log, String node, UnaryOperator<CopyState.Builder> change) {
+    static LogState with(LogState log, String node, Consumer<CopyState.Builder> change) {
         LogState.Builder changed = log.toBuilder();
         changed.getCopiesBuilderList().stream()
                 .filter(copy -> copy.getNode().equals(node))
-                .forEach(change::apply);
+                .forEach(change);
         return changed.build();
     }
 
@@ -44,10 +44,12 @@ final class Copies {
         return with(
                 log,
                 seen.getNode(),
-                copy ->
-                        copy.getTicket() == seen.getTicket() && copy.getPhase() == seen.getPhase()
-                                ? copy.setPhase(phase)
-                                : copy);
+                copy -> {
+                    if (copy.getTicket() == seen.getTicket()
+                            && copy.getPhase() == seen.getPhase()) {
+                        copy.setPhase(phase);
+                    }
+                });
     }
 
     /// `log` without the copy on `node`, if that leaves.

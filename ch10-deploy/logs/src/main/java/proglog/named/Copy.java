@@ -169,7 +169,7 @@ final class Copy {
                                                     && copy.getTicket() != ticket) {
                                                 copy.setPhase(Phase.PHASE_FENCED);
                                             }
-                                            return copy.setTicket(ticket);
+                                            copy.setTicket(ticket);
                                         }));
     }
 
