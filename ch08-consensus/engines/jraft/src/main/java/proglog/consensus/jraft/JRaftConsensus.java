@@ -53,15 +53,15 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     /// The engine of the node that `config` describes, in the cluster of `network`. It registers
     /// its services there.
     public static Engine engine(ConsensusConfig config, PeerNetwork network) {
-        return engine(config, network, Allowance.own(config));
+        return engine(config, network, GroupResources.own(config));
     }
 
-    static Engine engine(ConsensusConfig config, PeerNetwork network, Allowance allowance) {
+    static Engine engine(ConsensusConfig config, PeerNetwork network, GroupResources resources) {
         return new Engine() {
 
             @Override
             public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return JRaftConsensus.start(config, network, allowance, machine);
+                return JRaftConsensus.start(config, network, resources, machine);
             }
 
             @Override
@@ -79,19 +79,19 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     private static <R> JRaftConsensus<R> start(
             ConsensusConfig config,
             PeerNetwork network,
-            Allowance allowance,
+            GroupResources resources,
             StateMachine<R> machine)
             throws IOException {
         JRaftNode raft =
                 JRaftNode.open(
                         config,
                         network,
-                        allowance,
+                        resources,
                         command ->
                                 NodeDirectory.isNote(command)
                                         ? Measure.NOTHING
                                         : machine.measure(command));
-        SpareRoom room = new SpareRoom(config.directory(), raft.log());
+        ReservedSpace room = new ReservedSpace(config.directory(), raft.log());
         raft.log().expire();
         room.adjust();
         SnapshotScheduler scheduler = new SnapshotScheduler(raft, room);
@@ -108,7 +108,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                         scheduler);
         raft.start(
                 new JRaftStateMachine<>(
-                        allowance.isShared()
+                        resources.isShared()
                                 ? "log %s: ".formatted(config.directory().getFileName())
                                 : "",
                         raft.self(),
@@ -121,7 +121,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         JRaftStats stats = new JRaftStats(raft, snapshots);
         raft.guard(
                 new Watchdog(
-                        config.electionTimeout().multipliedBy(allowance.isShared() ? 2 : 1),
+                        config.electionTimeout().multipliedBy(resources.isShared() ? 2 : 1),
                         new NodeGuard(raft, stats, voters, snapshots)));
         return new JRaftConsensus<>(
                 raft,
@@ -134,7 +134,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
 
     private static Expiry expiry(
             JRaftNode raft,
-            SpareRoom room,
+            ReservedSpace room,
             SnapshotScheduler scheduler,
             StateSnapshots<?> snapshots) {
         ReleasedEntries released = ReleasedEntries.of(raft.node());
@@ -225,8 +225,8 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         return voters.transfer(name);
     }
 
-    Allowance allowance() {
-        return raft.allowance();
+    GroupResources resources() {
+        return raft.resources();
     }
 
     long term() {

@@ -53,7 +53,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final Conflicts conflicts;
     private final SnapshotLinks snapshotLinks;
     private final PeerRpcServer server;
-    private final Allowance allowance;
+    private final GroupResources resources;
     private final boolean isShared;
     private final PendingRequests pending;
     private final CommitIndexNotifier commitNotifier;
@@ -76,18 +76,18 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.mark = CommitMark.open(config.directory(), log);
         this.node = node;
         this.options = options;
-        this.allowance = options.allowance();
-        this.isShared = allowance.isShared();
+        this.resources = options.resources();
+        this.isShared = resources.isShared();
         this.pending =
                 PendingRequests.start(
-                        options.allowance().commandBytes(),
+                        options.resources().commandBytes(),
                         options.getRaftOptions().getDisruptorBufferSize());
         this.commitNotifier =
                 new CommitIndexNotifier(
                         pending::isQuiet, this::sendCommitIndex, SharedTimer::after);
         this.connections = new VoterConnections(network, node);
         this.log = log;
-        log.retry().limitBy(options.allowance().quota());
+        log.retry().limitBy(options.resources().quota());
         this.votes = votes;
         this.snapshotLinks =
                 new SnapshotLinks(JRaftOptions.snapshots(config.directory()), this::cannotSend);
@@ -104,7 +104,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     static JRaftNode open(
             ConsensusConfig config,
             PeerNetwork network,
-            Allowance allowance,
+            GroupResources resources,
             Function<Bytes, Measure> measure)
             throws IOException {
         JRaftOptions.size();
@@ -123,11 +123,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                         InstantSource.system(),
                         config.disk());
         try {
-            if (allowance.isShared()) {
+            if (resources.isShared()) {
                 log.cacheLittle();
             }
             StartCheck.requireSound(config.directory(), log);
-            JRaftOptions options = JRaftOptions.of(config, network, allowance, log);
+            JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
             LockedNode node = new LockedNode(network.clusterId(), self);
@@ -331,8 +331,8 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         return votes.getTerm();
     }
 
-    Allowance allowance() {
-        return allowance;
+    GroupResources resources() {
+        return resources;
     }
 
     StableStore votes() {

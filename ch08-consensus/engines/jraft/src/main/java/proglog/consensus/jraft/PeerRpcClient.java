@@ -48,9 +48,9 @@ final class PeerRpcClient implements RpcClient {
     @Override
     public boolean init(RpcOptions options) {
         network = Optional.of(((JRaftOptions) options).network());
-        throttle = Optional.of(((JRaftOptions) options).allowance().throttle());
+        throttle = Optional.of(((JRaftOptions) options).resources().throttle());
         log = Optional.of(((JRaftOptions) options).log());
-        isShared = ((JRaftOptions) options).allowance().isShared();
+        isShared = ((JRaftOptions) options).resources().isShared();
         isolation = ((JRaftOptions) options).isolation();
         return true;
     }

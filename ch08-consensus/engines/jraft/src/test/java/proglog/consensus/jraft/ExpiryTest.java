@@ -49,7 +49,7 @@ final class ExpiryTest {
         this.expiry =
                 new Expiry(
                         log,
-                        new SpareRoom(directory, log),
+                        new ReservedSpace(directory, log),
                         new Expiry.Steps() {
                             @Override
                             public void proposeEntry() {

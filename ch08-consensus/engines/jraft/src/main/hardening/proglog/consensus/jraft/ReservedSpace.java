@@ -12,9 +12,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// Nothing is deleted without a snapshot, and after a start no snapshot is taken before a leader
 /// has stored an entry. Both need room. The log gets its part first, for it would use all of it.
-final class SpareRoom {
+final class ReservedSpace {
 
-    private static final Logger logger = LoggerFactory.getLogger(SpareRoom.class);
+    private static final Logger logger = LoggerFactory.getLogger(ReservedSpace.class);
     private static final int SNAPSHOT_BYTES = 256 * 1024;
     private static final int BYTES = SNAPSHOT_BYTES + 1280 * 1024;
     private static final long SHORT_BYTES = 8 * 1024 * 1024;
@@ -24,7 +24,7 @@ final class SpareRoom {
     private final RaftLog log;
     private final ReentrantLock resizing = new ReentrantLock();
 
-    SpareRoom(Path directory, RaftLog log) {
+    ReservedSpace(Path directory, RaftLog log) {
         this.directory = directory.toFile();
         this.file = directory.resolve("room").toFile();
         this.log = log;

@@ -33,7 +33,7 @@ final class Expiry {
     private static final Duration PERIOD = Duration.ofMillis(500);
 
     private final RaftLog log;
-    private final SpareRoom room;
+    private final ReservedSpace room;
     private final Steps steps;
     private final LongSupplier patience;
     private Optional<BackgroundThread> thread = Optional.empty(); // guarded by this
@@ -57,7 +57,7 @@ final class Expiry {
 
     /// @param patience after so many checks without a new entry, the leader proposes one. A
     ///   follower that was away may need it
-    Expiry(RaftLog log, SpareRoom room, Steps steps, LongSupplier patience) {
+    Expiry(RaftLog log, ReservedSpace room, Steps steps, LongSupplier patience) {
         this.log = log;
         this.room = room;
         this.steps = steps;
@@ -65,7 +65,7 @@ final class Expiry {
     }
 
     /// Enforces the retention that `log` has at any time, once it is started.
-    Expiry(RaftLog log, SpareRoom room, Steps steps) {
+    Expiry(RaftLog log, ReservedSpace room, Steps steps) {
         this(log, room, steps, () -> patience(log.retention().settings().retainAge()));
     }
 

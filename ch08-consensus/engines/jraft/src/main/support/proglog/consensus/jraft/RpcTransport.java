@@ -2,7 +2,7 @@ package proglog.consensus.jraft;
 
 /// What carries an [RpcStream]'s requests to another node, in order, until it breaks. For many
 /// threads, but one at a time sends.
-interface Carrier {
+interface RpcTransport {
 
     /// Sends `request` without waiting. If that fails, the [Listener] hears of it.
     void send(RpcFrame request);
@@ -12,12 +12,12 @@ interface Carrier {
     /// Breaks it, and tells the listener.
     void fail(Throwable failure);
 
-    /// Hears of a carrier's events, on any thread.
+    /// Hears of a transport's events, on any thread.
     interface Listener {
 
         void answered(RpcFrame answer);
 
-        /// No request on `carrier` will be answered. It may be told more than once.
-        void broke(Carrier carrier, Throwable failure);
+        /// No request on `transport` will be answered. It may be told more than once.
+        void broke(RpcTransport transport, Throwable failure);
     }
 }

@@ -15,11 +15,12 @@ import proglog.consensus.PeerNetwork;
 /// [#standForElection].
 public final class JRaftGroups {
 
-    private final Allowance allowance;
+    private final GroupResources resources;
 
     /// The groups of the node that `node` describes.
     public JRaftGroups(ConsensusConfig node) {
-        this.allowance = Allowance.shared(Allowance.own(node).throttle(), _ -> Optional.empty());
+        this.resources =
+                GroupResources.shared(GroupResources.own(node).throttle(), _ -> Optional.empty());
     }
 
     /// The same beside the node's own group `cluster`, whose rate of catching up they share.
@@ -28,14 +29,16 @@ public final class JRaftGroups {
     /// a full disk, but it still elects leaders and enforces its retention.
     public JRaftGroups(
             ConsensusConfig node, Consensus<?> cluster, LongFunction<Optional<String>> quota) {
-        Allowance own =
-                cluster instanceof JRaftConsensus<?> raft ? raft.allowance() : Allowance.own(node);
-        this.allowance = Allowance.shared(own.throttle(), quota);
+        GroupResources own =
+                cluster instanceof JRaftConsensus<?> raft
+                        ? raft.resources()
+                        : GroupResources.own(node);
+        this.resources = GroupResources.shared(own.throttle(), quota);
     }
 
     /// The engine of a group on a [PeerNetwork#group].
     public Engine engine(ConsensusConfig config, PeerNetwork group) {
-        return JRaftConsensus.engine(config, group, allowance);
+        return JRaftConsensus.engine(config, group, resources);
     }
 
     /// The latest term that this node has heard of in `group`, with a leader or without. It does

@@ -35,12 +35,12 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
     private final JRaftNode raft;
     private final NodeImpl node;
     private final RaftLog log;
-    private final SpareRoom room;
+    private final ReservedSpace room;
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final AtomicBoolean isFailing = new AtomicBoolean(); // and that was logged
     private long checked; // the backlog that `applied` has seen last; by the thread that applies
 
-    SnapshotScheduler(JRaftNode raft, SpareRoom room) {
+    SnapshotScheduler(JRaftNode raft, ReservedSpace room) {
         this.raft = raft;
         this.node = raft.node();
         this.log = raft.log();

@@ -9,7 +9,7 @@ import proglog.consensus.PeerLink;
 ///
 /// The link uses a request's bytes until it has written them, and JRaft may use them again when the
 /// call has ended. So the link is closed before any of its calls fails.
-record LinkCarrier(PeerLink link, Listener listener) implements Carrier, PeerLink.Receiver {
+record LinkTransport(PeerLink link, Listener listener) implements RpcTransport, PeerLink.Receiver {
 
     @Override
     public void send(RpcFrame request) {

@@ -10,23 +10,23 @@ import java.util.Optional;
 import proglog.consensus.PeerChannel;
 
 /// Carries requests over a gRPC stream. The listener is called on gRPC's event loop.
-final class GrpcCarrier implements Carrier, ClientResponseObserver<RpcFrame, RpcFrame> {
+final class GrpcTransport implements RpcTransport, ClientResponseObserver<RpcFrame, RpcFrame> {
 
     private final Listener listener;
     private volatile boolean isBroken; // set once
     private volatile Optional<ClientCallStreamObserver<RpcFrame>> requests = Optional.empty();
 
-    private GrpcCarrier(Listener listener) {
+    private GrpcTransport(Listener listener) {
         this.listener = listener;
     }
 
-    static GrpcCarrier open(
+    static GrpcTransport open(
             PeerChannel channel, MethodDescriptor<RpcFrame, RpcFrame> method, Listener listener) {
-        GrpcCarrier carrier = new GrpcCarrier(listener);
+        GrpcTransport transport = new GrpcTransport(listener);
         // Answers need no thread of their own: they are small, or go to a callback's executor.
         var options = CallOptions.DEFAULT.withExecutor(Runnable::run);
-        ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), carrier);
-        return carrier;
+        ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), transport);
+        return transport;
     }
 
     @Override

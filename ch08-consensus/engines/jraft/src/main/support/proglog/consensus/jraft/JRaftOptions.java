@@ -33,15 +33,15 @@ final class JRaftOptions extends NodeOptions {
     private final PeerNetwork network;
     private final RaftLog log;
     private final CatchUpMargin catchUpMargin;
-    private final Allowance allowance;
+    private final GroupResources resources;
     private Isolation isolation = Isolation.NONE; // set before the node starts
 
     private JRaftOptions(
-            PeerNetwork network, Allowance allowance, RaftLog log, ConsensusConfig config) {
+            PeerNetwork network, GroupResources resources, RaftLog log, ConsensusConfig config) {
         this.network = network;
         this.log = log;
         this.catchUpMargin = new CatchUpMargin(config.electionTimeout().toNanos());
-        this.allowance = allowance;
+        this.resources = resources;
     }
 
     /// Sizes JRaft's buffers and thread pools; must be called before JRaft is used. System
@@ -75,10 +75,10 @@ final class JRaftOptions extends NodeOptions {
     }
 
     static JRaftOptions of(
-            ConsensusConfig config, PeerNetwork network, Allowance allowance, RaftLog log) {
+            ConsensusConfig config, PeerNetwork network, GroupResources resources, RaftLog log) {
         int configuredMillis = Math.toIntExact(config.electionTimeout().toMillis());
-        int electionMillis = configuredMillis * (allowance.isShared() ? QUIETER : 1);
-        JRaftOptions options = new JRaftOptions(network, allowance, log, config);
+        int electionMillis = configuredMillis * (resources.isShared() ? QUIETER : 1);
+        JRaftOptions options = new JRaftOptions(network, resources, log, config);
         // JRaft checks its leader only once in this time. With a shorter one, it reacts after the
         // configured time-out on average.
         options.setElectionTimeoutMs(electionMillis * 4 / 5);
@@ -97,8 +97,8 @@ final class JRaftOptions extends NodeOptions {
         options.setTimerPoolSize(2);
         shareTimers(options);
         options.setRpcProcessorThreadPoolSize(6);
-        options.setAppendEntriesExecutors(allowance.isShared() ? Shared.SENDERS : senders());
-        if (allowance.isShared()) {
+        options.setAppendEntriesExecutors(resources.isShared() ? Shared.SENDERS : senders());
+        if (resources.isShared()) {
             options.setSharedTimerPool(true);
             options.setRpcProcessorThreadPoolSize(3);
             options.getRaftOptions().setMaxReplicatorInflightMsgs(2);
@@ -159,8 +159,8 @@ final class JRaftOptions extends NodeOptions {
         this.isolation = isolation;
     }
 
-    Allowance allowance() {
-        return allowance;
+    GroupResources resources() {
+        return resources;
     }
 
     CatchUpMargin catchUpMargin() {

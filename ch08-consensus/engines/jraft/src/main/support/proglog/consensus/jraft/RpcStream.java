@@ -18,7 +18,7 @@ import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerLink;
 
 /// Sends calls to another node in order, over a gRPC stream or, if they carry entries, over a link
-/// as soon as there is one. A call fails when it times out or its carrier breaks; the next call
+/// as soon as there is one. A call fails when it times out or its transport breaks; the next call
 /// opens a new gRPC stream. For many threads.
 ///
 /// The first request on a link may overtake the last ones on the stream. The follower then refuses
@@ -26,7 +26,7 @@ import proglog.consensus.PeerLink;
 ///
 /// Requests that the other node has not read yet stay in memory. JRaft limits their number, this
 /// class their size. An answer can be delayed, which keeps JRaft from sending the next request.
-final class RpcStream implements Carrier.Listener {
+final class RpcStream implements RpcTransport.Listener {
 
     private static final long MAX_BYTES_IN_FLIGHT = 48 * 1024 * 1024;
     private static final int SMALL_BYTES = 64 * 1024; // which other groups cannot keep out
@@ -41,12 +41,12 @@ final class RpcStream implements Carrier.Listener {
     private final AtomicLong bytesInFlight; // with those of other groups on the same link
     // Guarded by lock. Random, for an answer to another group may come on a shared link.
     private long lastId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
-    private Optional<Carrier> stream = Optional.empty(); // guarded by lock
-    private volatile Optional<Carrier> link = Optional.empty(); // written by the link's thread
+    private Optional<RpcTransport> stream = Optional.empty(); // guarded by lock
+    private volatile Optional<RpcTransport> link = Optional.empty(); // written by the link's thread
     private volatile Optional<Long> failingSince = Optional.empty(); // written by any thread
 
     private record Call(
-            Carrier carrier,
+            RpcTransport transport,
             InvokeCallback callback,
             long deadline,
             long notBefore,
@@ -79,12 +79,12 @@ final class RpcStream implements Carrier.Listener {
                         .passOn(callback);
                 return;
             }
-            Carrier carrier = carrier();
+            RpcTransport transport = transport();
             ownBytes.addAndGet(bytes);
             long transfer = NANOS_PER_BYTE * bytesInFlight.addAndGet(bytes);
             Call call =
                     new Call(
-                            carrier,
+                            transport,
                             callback,
                             now + transfer + timeoutNanos,
                             now + pauseNanos,
@@ -93,14 +93,14 @@ final class RpcStream implements Carrier.Listener {
                             request instanceof InstallSnapshotRequest);
             long id = ++lastId;
             calls.put(id, call);
-            carrier.send(new RpcFrame(id, request));
+            transport.send(new RpcFrame(id, request));
         } finally {
             lock.unlock();
         }
     }
 
-    private Carrier carrier() {
-        Optional<Carrier> linked = link;
+    private RpcTransport transport() {
+        Optional<RpcTransport> linked = link;
         if (linked.isPresent() && !linked.get().isBroken()) {
             return linked.get();
         }
@@ -108,15 +108,15 @@ final class RpcStream implements Carrier.Listener {
             channel.openLink(this::linked);
         }
         if (stream.isEmpty() || stream.get().isBroken()) {
-            stream = Optional.of(GrpcCarrier.open(channel, method, this));
+            stream = Optional.of(GrpcTransport.open(channel, method, this));
         }
         return stream.get();
     }
 
-    private LinkCarrier linked(PeerLink opened) {
-        LinkCarrier carrier = new LinkCarrier(opened, this);
-        link = Optional.of(carrier);
-        return carrier;
+    private LinkTransport linked(PeerLink opened) {
+        LinkTransport transport = new LinkTransport(opened, this);
+        link = Optional.of(transport);
+        return transport;
     }
 
     /// How long a slow network takes for the requests in flight.
@@ -151,8 +151,8 @@ final class RpcStream implements Carrier.Listener {
             if (now - entry.getValue().deadline() >= 0) {
                 any = true;
                 var late = new InvokeTimeoutException("no answer in time");
-                if (entry.getValue().carrier() instanceof LinkCarrier carrier) {
-                    carrier.fail(late);
+                if (entry.getValue().transport() instanceof LinkTransport transport) {
+                    transport.fail(late);
                 }
                 end(entry.getKey(), CallResult.failed(late), false);
             }
@@ -163,8 +163,8 @@ final class RpcStream implements Carrier.Listener {
     void cancel(String reason) {
         lock.lock();
         try {
-            stream.ifPresent(carrier -> carrier.fail(new RemotingException(reason)));
-            link.ifPresent(carrier -> carrier.fail(new RemotingException(reason)));
+            stream.ifPresent(transport -> transport.fail(new RemotingException(reason)));
+            link.ifPresent(transport -> transport.fail(new RemotingException(reason)));
         } finally {
             lock.unlock();
         }
@@ -184,18 +184,18 @@ final class RpcStream implements Carrier.Listener {
                     .execute(() -> end(answer.id(), result, false));
         } else {
             boolean isAlone = bytesInFlight.get() == ownBytes.get();
-            end(answer.id(), result, isAlone && call.carrier() instanceof LinkCarrier);
+            end(answer.id(), result, isAlone && call.transport() instanceof LinkTransport);
         }
     }
 
     @Override
-    public void broke(Carrier carrier, Throwable failure) {
+    public void broke(RpcTransport transport, Throwable failure) {
         Throwable reason =
                 failure instanceof InvokeTimeoutException
                         ? failure
                         : new RemotingException(failure);
         calls.forEach((id, call) -> {
-            if (call.carrier().equals(carrier)) {
+            if (call.transport().equals(transport)) {
                 end(id, CallResult.failed(reason), false);
             }
         });

@@ -11,22 +11,22 @@ import proglog.consensus.ConsensusConfig;
 /// @param throttle for followers that catch up
 /// @param commandBytes counts the commands in flight
 /// @param quota says why so many bytes of entries may not be written now
-record Allowance(
+record GroupResources(
         boolean isShared,
         CatchUpThrottle throttle,
         AtomicLong commandBytes,
         LongFunction<Optional<String>> quota) {
 
     /// Of the cluster's own group.
-    static Allowance own(ConsensusConfig config) {
-        return new Allowance(
+    static GroupResources own(ConsensusConfig config) {
+        return new GroupResources(
                 false,
                 new CatchUpThrottle(config.catchUpRate(), System.nanoTime()),
                 new AtomicLong(),
                 _ -> Optional.empty());
     }
 
-    static Allowance shared(CatchUpThrottle throttle, LongFunction<Optional<String>> quota) {
-        return new Allowance(true, throttle, new AtomicLong(), quota);
+    static GroupResources shared(CatchUpThrottle throttle, LongFunction<Optional<String>> quota) {
+        return new GroupResources(true, throttle, new AtomicLong(), quota);
     }
 }
