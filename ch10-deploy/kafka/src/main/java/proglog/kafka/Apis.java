@@ -94,7 +94,7 @@ final class Apis {
                     ApiKeys.OFFSET_FETCH,
                     ApiKeys.DESCRIBE_CONFIGS);
 
-    private final Budget answers = new Budget(Limits.BUDGET_BYTES);
+    private final MemoryPool answers = new MemoryPool(Limits.BUDGET_BYTES);
     private final Topics all;
     private final MetadataApi metadata;
     private final ProduceApi produce;
@@ -109,7 +109,7 @@ final class Apis {
     Apis(
             Topics all,
             Coordinator coordinator,
-            Budget received,
+            MemoryPool received,
             int autoCreated,
             String clusterId,
             Meter meter) {
@@ -188,7 +188,7 @@ final class Apis {
     private void respond(Request request, AbstractRequest body, Connection connection) {
         Supplier<ApiMessage> answer =
                 () -> answerOrError(body, () -> answer(request, body, connection));
-        Budget.Share share = connection.client().share(answers);
+        MemoryPool.Share share = connection.client().share(answers);
         int missing = sendIfFree(request, answer.get(), share, connection);
         if (missing > 0) {
             var _ = connection.take(share, missing, () -> {});
@@ -203,7 +203,7 @@ final class Apis {
 
     // Returns 0, or the size of `answer` if it was not sent.
     private static int sendIfFree(
-            Request request, ApiMessage answer, Budget.Share share, Connection connection) {
+            Request request, ApiMessage answer, MemoryPool.Share share, Connection connection) {
         if (QUERIES.contains(request.api())) {
             int size = answer.size(new ObjectSerializationCache(), request.version());
             if (size > Limits.FREE_BYTES && !share.tryGrow(size)) {
@@ -218,7 +218,7 @@ final class Apis {
         try {
             return answer.get();
         } catch (ApiException refusal) {
-            Refusals.report(ApiError.fromThrowable(refusal));
+            KafkaErrors.report(ApiError.fromThrowable(refusal));
             return body.getErrorResponse(refusal).data();
         }
     }

@@ -54,7 +54,7 @@ final class Connection implements FrameReader.Receiver {
     private final Thread thread =
             Thread.ofVirtual()
                     .name("kafka-client")
-                    .unstarted(() -> Refusals.reportTo(this::report, this::run));
+                    .unstarted(() -> KafkaErrors.reportTo(this::report, this::run));
     private final Queue<Frame> frames = new ConcurrentLinkedQueue<>(); // the first is being handled
     private final Deque<Step> steps = new ArrayDeque<>();
     private final Map<CommitLog, Appender> appenders = new HashMap<>(); // while there are steps
@@ -67,7 +67,7 @@ final class Connection implements FrameReader.Receiver {
     private CompletableFuture<?> written =
             CompletableFuture.completedFuture(null); // the last answer
 
-    private record Frame(ByteBuffer bytes, Budget.Share share, Runnable done) {}
+    private record Frame(ByteBuffer bytes, MemoryPool.Share share, Runnable done) {}
 
     /// @param isDue completes when `finish` need not wait
     private record Step(CompletableFuture<?> isDue, Runnable finish) {}
@@ -89,7 +89,7 @@ final class Connection implements FrameReader.Receiver {
     }
 
     @Override
-    public void receive(ByteBuffer request, Budget.Share share, Runnable done) {
+    public void receive(ByteBuffer request, MemoryPool.Share share, Runnable done) {
         slot.use(client.principal());
         frames.add(new Frame(request, share, done));
         wake();
@@ -167,7 +167,7 @@ final class Connection implements FrameReader.Receiver {
             work.run();
         } catch (RuntimeException | Error failure) {
             if (!hasFailed) { // also if the client is gone: with acks=0 it takes all for stored
-                client.report("closing the connection", Refusals.reason(failure));
+                client.report("closing the connection", KafkaErrors.reason(failure));
                 logger.debug("where it has failed", failure);
             }
             hasFailed = true;
@@ -281,7 +281,7 @@ final class Connection implements FrameReader.Receiver {
     }
 
     /// The same for `bytes` in the empty `share`, which it returns, or closes if it fails.
-    Budget.Share take(Budget.Share share, long bytes, Runnable check) {
+    MemoryPool.Share take(MemoryPool.Share share, long bytes, Runnable check) {
         CompletableFuture<?> granted = share.ask(bytes);
         try {
             if (!granted.isDone()) {
@@ -309,7 +309,7 @@ final class Connection implements FrameReader.Receiver {
                     isRevoked.set(true);
                     wake();
                 };
-        Set<Budget.Share> stalled = new HashSet<>();
+        Set<MemoryPool.Share> stalled = new HashSet<>();
         try {
             var _ =
                     waitFor(
@@ -322,7 +322,7 @@ final class Connection implements FrameReader.Receiver {
                             },
                             deadline);
         } finally {
-            stalled.forEach(Budget.Share::resume);
+            stalled.forEach(MemoryPool.Share::resume);
         }
     }
 
@@ -349,7 +349,7 @@ final class Connection implements FrameReader.Receiver {
     }
 
     /// Sends `answer`. It keeps its bytes in `share`, which it closes, until the client has them.
-    void answer(Request request, ApiMessage answer, short version, Budget.Share share) {
+    void answer(Request request, ApiMessage answer, short version, MemoryPool.Share share) {
         ByteBuf frame;
         try {
             apis.metrics().answered(request.api(), answer);

@@ -292,7 +292,7 @@ final class Coordinator implements AutoCloseable {
 
     private void sweep() {
         var _ =
-                Refusals.ofGroup(() -> {
+                KafkaErrors.ofGroup(() -> {
                     Map<String, Group> stored = with(Term::store).groups();
                     List<String> names = List.copyOf(stored.keySet());
                     for (int from = 0; from < names.size(); from += SWEPT_AT_ONCE) {

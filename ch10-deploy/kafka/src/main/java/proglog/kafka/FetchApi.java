@@ -26,14 +26,14 @@ import proglog.security.Action;
 /// request names all its partitions. For many threads.
 ///
 /// @param budget for records from their reading until they are sent
-record FetchApi(Topics topics, Budget budget) {
+record FetchApi(Topics topics, MemoryPool budget) {
 
     private static final int COPIES = 2; // as read, and as packed or sent
     private static final int MIN_ROOM = 32 << 10;
     private static final int PARTS_OF_FREE = 8; // of which a response gets one
 
     /// One partition of a request. For one thread only.
-    private final class Place {
+    private final class PartitionFetch {
 
         private final String topic;
         private final FetchPartition asked;
@@ -42,7 +42,7 @@ record FetchApi(Topics topics, Budget budget) {
         private long counted; // the records up to this offset have `waiting` bytes
         private long waiting;
 
-        Place(String topic, FetchPartition asked) {
+        PartitionFetch(String topic, FetchPartition asked) {
             this.topic = topic;
             this.asked = asked;
             this.counted = asked.fetchOffset();
@@ -54,7 +54,7 @@ record FetchApi(Topics topics, Budget budget) {
         }
 
         void attempt(Runnable work) {
-            ApiError error = Refusals.ofPartition(work);
+            ApiError error = KafkaErrors.ofPartition(work);
             if (error.isFailure()) {
                 partition = Optional.empty();
                 result.setErrorCode(error.error().code());
@@ -66,7 +66,7 @@ record FetchApi(Topics topics, Budget budget) {
             partition =
                     Optional.of(
                             OffsetsApi.requireEpoch(
-                                    Refusals.led(topics, topic, asked.partition()),
+                                    KafkaErrors.led(topics, topic, asked.partition()),
                                     asked.currentLeaderEpoch()));
         }
 
@@ -155,12 +155,12 @@ record FetchApi(Topics topics, Budget budget) {
                     request, answer, request.version(), connection.client().share(budget));
             return;
         }
-        List<Place> places = new ArrayList<>();
+        List<PartitionFetch> places = new ArrayList<>();
         for (FetchTopic topic : asked.topics()) {
             FetchableTopicResponse ofTopic = new FetchableTopicResponse().setTopic(topic.topic());
             answer.responses().add(ofTopic);
             for (FetchPartition partition : topic.partitions()) {
-                Place place = new Place(topic.topic(), partition);
+                PartitionFetch place = new PartitionFetch(topic.topic(), partition);
                 place.attempt(() -> place.open(connection.caller()));
                 ofTopic.partitions().add(place.result);
                 places.add(place);
@@ -181,27 +181,28 @@ record FetchApi(Topics topics, Budget budget) {
                 room == wanted ? readAhead(places, connection.client()) : Optional.empty();
     }
 
-    private static long wanted(List<Place> places) {
+    private static long wanted(List<PartitionFetch> places) {
         return places.stream()
                 .mapToLong(place -> Math.max(1, place.asked.partitionMaxBytes()))
                 .sum();
     }
 
     // It takes only memory that is free, and leaves a failure to the next fetch.
-    private Optional<ReadAhead> readAhead(List<Place> places, Client client) {
-        List<Place> behind = places.stream().filter(place -> !place.left().isEmpty()).toList();
+    private Optional<ReadAhead> readAhead(List<PartitionFetch> places, Client client) {
+        List<PartitionFetch> behind =
+                places.stream().filter(place -> !place.left().isEmpty()).toList();
         if (behind.isEmpty()) {
             return Optional.empty();
         }
-        Budget.Share share = client.share(budget);
+        MemoryPool.Share share = client.share(budget);
         if (!share.tryGrow(COPIES * wanted(behind))) {
             return Optional.empty();
         }
         ReadAhead ahead = new ReadAhead(share);
         try {
-            for (Place place : behind) {
+            for (PartitionFetch place : behind) {
                 var _ =
-                        Refusals.ofPartition(
+                        KafkaErrors.ofPartition(
                                 () -> place.readAhead(place.partition.orElseThrow().log(), ahead));
             }
         } finally {
@@ -211,9 +212,10 @@ record FetchApi(Topics topics, Budget budget) {
     }
 
     // A first record that is larger than `room` is read again, when there is memory to keep it.
-    private Budget.Share readWithinShare(List<Place> places, int room, Connection connection) {
+    private MemoryPool.Share readWithinShare(
+            List<PartitionFetch> places, int room, Connection connection) {
         for (int bytes = room; ; ) {
-            Budget.Share share =
+            MemoryPool.Share share =
                     connection.take(
                             connection.client().share(budget), (long) COPIES * bytes, () -> {});
             int kept = 0;
@@ -232,7 +234,7 @@ record FetchApi(Topics topics, Budget budget) {
     }
 
     private static void awaitRecords(
-            List<Place> places, FetchRequestData asked, Connection connection) {
+            List<PartitionFetch> places, FetchRequestData asked, Connection connection) {
         int enough = Math.clamp(asked.minBytes(), 1, Limits.FETCH_BYTES);
         Duration wait =
                 Duration.ofMillis(
@@ -258,9 +260,9 @@ record FetchApi(Topics topics, Budget budget) {
     }
 
     // The first record is sent even if it is too large, or its consumer would never get past it.
-    private static int read(List<Place> places, int room, Optional<ReadAhead> ahead) {
+    private static int read(List<PartitionFetch> places, int room, Optional<ReadAhead> ahead) {
         int sent = 0;
-        for (Place place : places) {
+        for (PartitionFetch place : places) {
             int before = sent;
             if (place.waiting > 0) {
                 place.ifOpen(log -> place.read(log, room - before, before == 0, ahead));

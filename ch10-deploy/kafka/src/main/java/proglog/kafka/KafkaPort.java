@@ -40,7 +40,7 @@ public final class KafkaPort implements AutoCloseable {
     private final ConnectionSlots slots =
             new ConnectionSlots(
                     Limits.CONNECTIONS, Limits.CONNECTIONS_OF_A_HOST, Duration.ZERO, log);
-    private final Budget received = new Budget(Limits.BUDGET_BYTES);
+    private final MemoryPool received = new MemoryPool(Limits.BUDGET_BYTES);
     private final KafkaConfig config;
     private final Security security;
     private final Apis apis;

@@ -41,14 +41,14 @@ final class ProduceApi {
     private static final Duration STUCK_WITHOUT_ACKS = Duration.ofSeconds(3);
 
     private final Topics topics;
-    private final Budget requests;
-    private final Budget records = new Budget(Limits.BUDGET_BYTES); // until their commit
-    private final Budget responses;
+    private final MemoryPool requests;
+    private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
+    private final MemoryPool responses;
     private final Crowding crowding = new Crowding();
     private final Map<ReplicatedLog, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
 
-    ProduceApi(Topics topics, Budget requests, Budget responses) {
+    ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses) {
         this.topics = topics;
         this.requests = requests;
         this.responses = responses;
@@ -56,7 +56,7 @@ final class ProduceApi {
 
     InitProducerIdResponseData newProducer(InitProducerIdRequestData request, Caller caller) {
         if (request.transactionalId() != null) {
-            throw Refusals.transaction();
+            throw KafkaErrors.transaction();
         }
         caller.requireAnyRight();
         if (request.producerId() < 0 && topics.producerBytes() > Limits.PRODUCERS_BYTES) {
@@ -87,7 +87,7 @@ final class ProduceApi {
                             check(asked);
                             connection.caller().requireOnTopic(topic.name(), Action.PRODUCE);
                             new Append(
-                                            Refusals.led(topics, topic.name(), sent.index()),
+                                            KafkaErrors.led(topics, topic.name(), sent.index()),
                                             asked,
                                             connection,
                                             result)
@@ -127,7 +127,7 @@ final class ProduceApi {
 
     private static void check(ProduceRequestData asked) {
         if (asked.transactionalId() != null) {
-            throw Refusals.transaction();
+            throw KafkaErrors.transaction();
         }
         if (Math.abs(asked.acks()) > 1) {
             throw Errors.INVALID_REQUIRED_ACKS.exception("set acks to all, 1 or 0");
@@ -162,7 +162,7 @@ final class ProduceApi {
         // A batch is unpacked in little memory first, so that many can be at once.
         void begin(ProducedBatch produced) {
             for (int limit : produced.sizesToTry()) {
-                Budget.Share share = take(produced.memory(limit));
+                MemoryPool.Share share = take(produced.memory(limit));
                 try {
                     Optional<ByteBuffer> unpacked = produced.unpack(limit);
                     if (unpacked.isPresent()) {
@@ -209,7 +209,7 @@ final class ProduceApi {
         }
 
         // The share counts for the partition, so one without a majority leaves room for the others.
-        private Budget.Share take(long bytes) {
+        private MemoryPool.Share take(long bytes) {
             return connection.take(
                     records.open(backlog, backlog, true), bytes, this::refuseIfStuck);
         }
@@ -251,7 +251,7 @@ final class ProduceApi {
                             ended.run();
                         }
                         var _ =
-                                Refusals.ofPartition(
+                                KafkaErrors.ofPartition(
                                         () -> result.setLogStartOffset(log.offsets().first()));
                     });
             backlog.began(bytes);
@@ -260,7 +260,7 @@ final class ProduceApi {
 
     private static void attempt(PartitionProduceResponse result, Runnable work) {
         ApiError error =
-                Refusals.ofPartition(() -> {
+                KafkaErrors.ofPartition(() -> {
                     try {
                         work.run();
                     } catch (IllegalArgumentException refused) {

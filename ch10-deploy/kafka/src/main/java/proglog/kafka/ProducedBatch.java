@@ -66,7 +66,7 @@ final class ProducedBatch {
         DefaultRecordBatch batch = (DefaultRecordBatch) records.firstBatch();
         batch.ensureValid();
         if (batch.isTransactional() || batch.isControlBatch()) {
-            throw Refusals.transaction();
+            throw KafkaErrors.transaction();
         }
         int count = batch.countOrNull();
         if (count <= 0

@@ -13,9 +13,9 @@
 /// ```
 ///
 /// A [Connection] handles its requests in order, and begins an append before the last one is
-/// answered. Memory is taken from a [Budget] before it is used, so under load a connection is read
-/// more slowly: after a refusal, a producer's retry would overtake its next batch. A client that
-/// keeps memory for which others wait is disconnected ([Transfer]).
+/// answered. Memory is taken from a [MemoryPool] before it is used, so under load a connection is
+/// read more slowly: after a refusal, a producer's retry would overtake its next batch. A client
+/// that keeps memory for which others wait is disconnected ([Transfer]).
 ///
 /// [ProducedBatch] checks and unpacks a batch into envelopes, and [FetchedRecords] packs them
 /// again. So both kinds of client read the same records. [BatchParts] streams a batch that is too

@@ -29,7 +29,7 @@ final class FrameReaderTest {
     private static final int MIB = 1 << 20;
     private static final int TOTAL = 16 * MIB;
 
-    private final Budget budget = new Budget(TOTAL);
+    private final MemoryPool budget = new MemoryPool(TOTAL);
     private final List<String> logged = new ArrayList<>();
     private final LogThrottle log = new LogThrottle(logged::add);
     private final List<Sender> senders = new ArrayList<>();
@@ -49,7 +49,7 @@ final class FrameReaderTest {
         }
 
         @Override
-        public void receive(ByteBuffer request, Budget.Share share, Runnable done) {
+        public void receive(ByteBuffer request, MemoryPool.Share share, Runnable done) {
             lengths.add(request.remaining());
             unanswered.add(() -> {
                 share.close();

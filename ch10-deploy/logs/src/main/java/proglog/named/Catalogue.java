@@ -78,7 +78,7 @@ final class Catalogue extends Rider {
             return before;
         }
         if (change.hasPlacement()) {
-            after.setPlacement(index).setOrigin(Copies.origin(logs.getFirst().getId()));
+            after.setPlacement(index).setOrigin(Assignments.origin(logs.getFirst().getId()));
         }
         change.getPutList()
                 .forEach(log ->

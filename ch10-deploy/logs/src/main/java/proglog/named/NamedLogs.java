@@ -29,7 +29,7 @@ import proglog.grpc.ShownRecord;
 import proglog.loadbalance.Message;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
-import proglog.named.OpenCopy.Values;
+import proglog.named.Replica.Values;
 import proglog.named.v1.LogState;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
@@ -44,7 +44,7 @@ public final class NamedLogs implements AutoCloseable {
 
     private final Semaphore events = new Semaphore(0);
     private final Catalogue catalogue = new Catalogue(events::release);
-    private final Admission admission = new Admission();
+    private final DiskAdmission admission = new DiskAdmission();
     private final Parts parts = new Parts();
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
     private Optional<BindableService> cluster = Optional.empty(); // the same
@@ -83,17 +83,17 @@ public final class NamedLogs implements AutoCloseable {
             Backups backups) {
         PeerNetwork nodes = parts.add(network.group(NodesService.GROUP), PeerNetwork::close);
         CatalogueEditor editor = new CatalogueEditor(catalogue, defaultLog.consensus(), nodes);
-        Reports reports =
-                new Reports(
+        NodeStatuses reports =
+                new NodeStatuses(
                         config.self().name(),
                         defaultLog.consensus(),
                         nodes,
                         config.electionTimeout().multipliedBy(2),
-                        isDetailed -> routes().keeper().report(isDetailed));
+                        isDetailed -> routes().reconciler().report(isDetailed));
         DiskSpace disk = DiskSpace.of(config.directory());
         admission.heed(disk);
-        Node node =
-                new Node(
+        ReplicaContext node =
+                new ReplicaContext(
                         config.withDisk(new DiskMetrics(telemetry.meter())),
                         maxCopies,
                         network,
@@ -108,14 +108,14 @@ public final class NamedLogs implements AutoCloseable {
                         new AtomicReference<>(""),
                         log -> routes().groupPositions(log),
                         events::release);
-        Keeper keeper = parts.add(new Keeper(node, events), Keeper::close);
-        Routes started = new Routes(node, keeper);
+        Reconciler reconciler = parts.add(new Reconciler(node, events), Reconciler::close);
+        Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);
         DefaultLogService positions = new DefaultLogService(defaultLog, nodes);
         cluster = Optional.of(positions);
         nodes.serve(new NodesService(started, positions));
-        readiness = Optional.of(new Readiness(node, keeper));
-        run("logs", keeper::run);
+        readiness = Optional.of(new Readiness(node, reconciler));
+        run("logs", reconciler::run);
         run("logs-disk", new DiskWatch(started)::run);
         parts.add(
                 BackgroundThread.repeat(
@@ -174,7 +174,7 @@ public final class NamedLogs implements AutoCloseable {
     /// Whether the node's catalogue has been current since the node's start. Until then [#isInUse]
     /// may be wrong.
     public boolean isLoaded() {
-        return routes().keeper().isCurrent();
+        return routes().reconciler().isCurrent();
     }
 
     /// Whether the cluster has ever had a named log, as far as this node knows.
@@ -184,7 +184,7 @@ public final class NamedLogs implements AutoCloseable {
 
     /// All logs, sorted by name. Fails without a majority of the nodes.
     public List<LogInfo> list(Deadline deadline) {
-        Node node = routes().node();
+        ReplicaContext node = routes().node();
         var all = node.editor().current(deadline).getLogsMap().values();
         return all.isEmpty() ? List.of() : Descriptions.ask(node.reports()).of(all);
     }
@@ -203,7 +203,7 @@ public final class NamedLogs implements AutoCloseable {
     ///
     /// @param hasEnvelopes whether values are envelopes, and not plain
     public Optional<Channel> channel(String name, boolean hasEnvelopes, Deadline deadline) {
-        Node node = routes().node();
+        ReplicaContext node = routes().node();
         Values values = hasEnvelopes ? Values.ENVELOPES : Values.PLAIN;
         return catalogue
                 .find(name)
@@ -237,11 +237,11 @@ public final class NamedLogs implements AutoCloseable {
         return catalogue
                 .find(log.getName())
                 .filter(found -> found.getId() == log.getId())
-                .map(found -> to(found, Copies.group(found)));
+                .map(found -> to(found, Assignments.group(found)));
     }
 
     private Channel to(LogState log, String group) {
-        Node node = routes().node();
+        ReplicaContext node = routes().node();
         return routes().here(log).isPresent()
                 ? node.network().group(group).channel(node.config().self().raftAddress())
                 : routes().to(log, group);
@@ -250,12 +250,12 @@ public final class NamedLogs implements AutoCloseable {
     /// Lets other nodes lead its logs, before the node stops. Where a log would lose its majority
     /// and other nodes have room, it also moves its replica there. Takes six seconds at most.
     public void handOver() {
-        routes().keeper().handOver(false);
+        routes().reconciler().handOver(false);
     }
 
     /// The same for a node that leaves the cluster, and so gives up all its replicas.
     public void leave() {
-        routes().keeper().handOver(true);
+        routes().reconciler().handOver(true);
     }
 
     /// Closes all copies; before the default log. Closing again does nothing.

@@ -85,7 +85,7 @@ record Placement(
         }
         boolean isSettled =
                 log.getCopiesList().stream()
-                        .allMatch(copy -> Copies.votes(copy) && !copy.getIsLeaving());
+                        .allMatch(copy -> Assignments.votes(copy) && !copy.getIsLeaving());
         return isSettled ? firstUp(log).map(node -> withCopy(log, node)).orElse(log) : log;
     }
 
@@ -115,7 +115,7 @@ record Placement(
                         .filter(isGone.negate())
                         .allMatch(staying.stream().map(CopyState::getNode).toList()::contains)
                 && staying.stream()
-                        .filter(Copies::votes)
+                        .filter(Assignments::votes)
                         .map(CopyState::getNode)
                         .anyMatch(isUp.and(isGone.negate()));
     }
@@ -123,7 +123,7 @@ record Placement(
     /// `log` in which the copy on `from` leaves for `to`, or for any node if that is empty. A move
     /// to a node whose copy is leaving takes that node's move back.
     LogState moved(LogState log, String from, String to) {
-        Optional<CopyState> copy = Copies.on(log, from);
+        Optional<CopyState> copy = Assignments.on(log, from);
         if (copy.isEmpty()) {
             return log;
         }
@@ -149,9 +149,10 @@ record Placement(
 
     // A move that is asked for again changes its target if that is down, or another one is named.
     private LogState redirected(LogState log, String to) {
-        boolean isFree = to.isEmpty() ? firstUp(log).isPresent() : Copies.on(log, to).isEmpty();
+        boolean isFree =
+                to.isEmpty() ? firstUp(log).isPresent() : Assignments.on(log, to).isEmpty();
         return staying(log).stream()
-                .filter(copy -> isFree && !Copies.votes(copy))
+                .filter(copy -> isFree && !Assignments.votes(copy))
                 .map(CopyState::getNode)
                 .filter(target -> !to.isEmpty() || !isUp.test(target))
                 .min(Comparator.comparing(isUp::test))
@@ -167,12 +168,12 @@ record Placement(
     private static Stream<String> leaving(LogState log) {
         return log.getCopiesList().stream()
                 .filter(CopyState::getIsLeaving)
-                .sorted(Comparator.comparing(Copies::isWithdrawn))
+                .sorted(Comparator.comparing(Assignments::isWithdrawn))
                 .map(CopyState::getNode);
     }
 
     private static LogState left(LogState log, String node) {
-        return Copies.with(log, node, copy -> copy.setIsLeaving(true));
+        return Assignments.with(log, node, copy -> copy.setIsLeaving(true));
     }
 
     private boolean isMember(String node) {
@@ -184,7 +185,7 @@ record Placement(
             throw new IllegalArgumentException(
                     "no node '%s' is up; proglog servers lists the nodes".formatted(node));
         }
-        if (Copies.on(log, node).isPresent()) {
+        if (Assignments.on(log, node).isPresent()) {
             throw new IllegalArgumentException(
                     "%s has a copy of '%s' already: choose another node"
                             .formatted(node, log.getName()));
@@ -198,8 +199,8 @@ record Placement(
     }
 
     private LogState withCopy(LogState log, String node) {
-        if (Copies.on(log, node).isPresent()) {
-            return withBestLeader(Copies.with(log, node, copy -> copy.setIsLeaving(false)));
+        if (Assignments.on(log, node).isPresent()) {
+            return withBestLeader(Assignments.with(log, node, copy -> copy.setIsLeaving(false)));
         }
         return withBestLeader(
                 log.toBuilder()
@@ -230,7 +231,8 @@ record Placement(
 
     private Stream<ClusterNode> withRoom(LogState log) {
         return nodes.stream()
-                .filter(node -> Copies.on(log, node.name()).isEmpty() && hasRoom(node.name(), log))
+                .filter(node ->
+                        Assignments.on(log, node.name()).isEmpty() && hasRoom(node.name(), log))
                 .sorted(
                         Comparator.comparing((ClusterNode node) -> !isUp.test(node.name()))
                                 .thenComparingLong(node -> copies(node.name()))
@@ -245,7 +247,7 @@ record Placement(
 
     long copies(String node) {
         return all.getLogsMap().values().stream()
-                .filter(log -> Copies.on(log, node).isPresent())
+                .filter(log -> Assignments.on(log, node).isPresent())
                 .count();
     }
 

@@ -25,7 +25,7 @@ public final class Topics {
     private static final int COUNTER_BITS = 17;
 
     private final Routes routes;
-    private final Node node;
+    private final ReplicaContext node;
     private final TopicChanges changes;
     private final AtomicInteger producers =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
@@ -72,7 +72,7 @@ public final class Topics {
 
     /// All nodes, by name. If nothing is known of one yet, it is asked.
     public List<Broker> brokers() {
-        Reports reports = node.reports();
+        NodeStatuses reports = node.reports();
         if (reports.kafkaAddress(self()).isEmpty()) {
             var _ = reports.askAll();
         }
@@ -91,7 +91,7 @@ public final class Topics {
     /// Whether the node's catalogue has been current since the node's start. Waits for that until
     /// `deadline`. Before that, the node must say nothing about topics.
     public boolean awaitLoaded(Deadline deadline) {
-        return deadline.poll(POLL_PERIOD, routes.keeper()::isCurrent);
+        return deadline.poll(POLL_PERIOD, routes.reconciler()::isCurrent);
     }
 
     /// Whether the node may answer from a catalogue that it could not [#refresh]: it is in touch
@@ -100,7 +100,7 @@ public final class Topics {
     public boolean seemsCurrent() {
         List<NodeReport> fresh = node.reports().fresh();
         long own = node.catalogue().state().getPlacement();
-        return routes.keeper().isCurrent()
+        return routes.reconciler().isCurrent()
                 && fresh.size() >= Math.min(2, node.reports().nodes().size())
                 && fresh.stream().allMatch(report -> report.getPlacement() <= own);
     }
@@ -174,11 +174,11 @@ public final class Topics {
 
     /// The copy of `log` on this node, if that leads.
     public Optional<Partition> led(LogState log) {
-        return leading(log).map(OpenCopy::partition);
+        return leading(log).map(Replica::partition);
     }
 
-    private Optional<OpenCopy> leading(LogState log) {
-        return routes.keeper()
+    private Optional<Replica> leading(LogState log) {
+        return routes.reconciler()
                 .open(log)
                 .filter(copy -> copy.log().consensus().leadership().isSelf());
     }
@@ -202,14 +202,14 @@ public final class Topics {
 
     /// The consumer groups, if this node leads them.
     public Optional<GroupStore> ledGroups() {
-        return node.catalogue().find(LogNames.GROUPS).flatMap(this::leading).map(OpenCopy::groups);
+        return node.catalogue().find(LogNames.GROUPS).flatMap(this::leading).map(Replica::groups);
     }
 
     /// The memory in which the replicas on this node remember idempotent producers.
     public long producerBytes() {
         long now = System.currentTimeMillis();
         return catalogue().getLogsMap().values().stream()
-                .flatMap(log -> routes.keeper().open(log).stream())
+                .flatMap(log -> routes.reconciler().open(log).stream())
                 .mapToLong(copy -> copy.partition().producerBytes(now))
                 .sum();
     }

@@ -7,10 +7,10 @@
 /// default log's group, and changed by compare-and-set. [Administration] changes it for clients,
 /// with the choices of [Placement].
 ///
-/// Everything else makes the cluster match the catalogue. On each node one thread, the [Keeper],
-/// looks at all logs twice a second. A [Copy] opens, closes and deletes this node's files of one
-/// log; an [OpenCopy] is chapter 8's `ReplicatedLog` on a group of the node's network. The
-/// [Steward] of the leading copy adds and removes voters.
+/// Everything else makes the cluster match the catalogue. On each node one thread, the
+/// [Reconciler], looks at all logs twice a second. A [ReplicaLifecycle] opens, closes and deletes
+/// this node's files of one log; an [Replica] is chapter 8's `ReplicatedLog` on a group of the
+/// node's network. The [GroupController] of the leading copy adds and removes voters.
 ///
 /// A copy may vote only while the random ticket in its directory is the one in the catalogue. A
 /// node that has lost the directory writes a new ticket and is fenced, as a new copy is, until the
@@ -23,23 +23,23 @@
 /// ```
 ///
 /// Heartbeats of many groups would keep an idle node busy, so they are rare. Instead each node asks
-/// each other one for a report ([Reports]), and a copy begins an election when most copies report
-/// that their leader is gone.
+/// each other one for a report ([NodeStatuses]), and a copy begins an election when most copies
+/// report that their leader is gone.
 ///
 /// A replica tells by its [CatchUp] whether it keeps up, and reports that. [ReplicaSet] makes the
 /// ISR of the reports, and [Readiness] the node's health check. [Reassignments] keeps the replicas
 /// on the nodes that vote in the default log.
 ///
 /// To delete a log is an entry of the default log, so a full disk must have room for that:
-/// [Admission] refuses appends early, as [DiskSpace] says.
+/// [DiskAdmission] refuses appends early, as [DiskSpace] says.
 ///
 /// [LogsService] takes the calls of clients. It gives them to the copy on this node, or to another
-/// node ([PassedCall]). [EnvelopedLog] wraps values, and [AppendCondition] lets the leader refuse
+/// node ([ProxiedCall]). [EnvelopedLog] wraps values, and [AppendCondition] lets the leader refuse
 /// an append by the end of its log.
 ///
 /// [Topics] is what Kafka's port stands on: it takes logs for partitions, by their [LogNames]. What
 /// that port stores is kept here, as a [Rider] beside the records, so that every node can hold
-/// every copy: a [PartitionState] in each log, and the [GroupStore] in a log of its own. The
+/// every copy: a [ReplicaState] in each log, and the [GroupStore] in a log of its own. The
 /// catalogue keeps the [History] of each log's recoveries, by which commits and consumers go back.
 ///
 /// ## What it leaves out

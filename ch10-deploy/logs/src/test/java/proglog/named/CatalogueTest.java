@@ -138,7 +138,7 @@ final class CatalogueTest {
                                         .addIds(ORDERS.getId())));
 
         assertThat(catalogue.state().getLogsMap()).containsOnlyKeys("orders");
-        assertThat(catalogue.find("orders").map(Copies::group)).contains("log-700000001-1");
+        assertThat(catalogue.find("orders").map(Assignments::group)).contains("log-700000001-1");
     }
 
     @Test

@@ -7,8 +7,8 @@ import io.grpc.Status;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import proglog.named.OpenCopy.Values;
 import proglog.named.Partition.Refusal;
+import proglog.named.Replica.Values;
 
 /// Released nodes and clients recognise these failures by their text, so the texts never change.
 final class MatchedTextsTest {

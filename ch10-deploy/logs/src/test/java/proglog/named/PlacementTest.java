@@ -73,8 +73,9 @@ final class PlacementTest {
     void aMoveAddsACopyThatMayNotVoteAndCanBeRepeated() {
         LogState moving = placement(4).moved(create(3), "n0", "");
 
-        assertThat(Copies.on(moving, "n3").filter(copy -> !Copies.votes(copy))).isPresent();
-        assertThat(Copies.on(moving, "n0").filter(CopyState::getIsLeaving)).isPresent();
+        assertThat(Assignments.on(moving, "n3").filter(copy -> !Assignments.votes(copy)))
+                .isPresent();
+        assertThat(Assignments.on(moving, "n0").filter(CopyState::getIsLeaving)).isPresent();
         assertThat(placement(4).moved(moving, "n0", "")).isEqualTo(moving);
     }
 
@@ -94,7 +95,7 @@ final class PlacementTest {
         LogState back = placement(4).moved(moving, "n3", "n0");
 
         assertThat(staying(back)).containsExactly("n0", "n1", "n2");
-        assertThat(Copies.on(back, "n3").filter(Copies::isWithdrawn)).isPresent();
+        assertThat(Assignments.on(back, "n3").filter(Assignments::isWithdrawn)).isPresent();
         assertThat(placement(4).moved(back, "n3", "n0")).isEqualTo(back);
         assertThat(placement(4).moved(moving, "n3", "")).isEqualTo(back);
     }

@@ -17,7 +17,7 @@ import proglog.named.v1.NodeReport;
 
 final class ReplicaSetTest {
 
-    private final Map<String, Reports.Answer> answers = new HashMap<>();
+    private final Map<String, NodeStatuses.Answer> answers = new HashMap<>();
     private LogState log =
             LogState.newBuilder()
                     .addAllCopies(
@@ -33,13 +33,15 @@ final class ReplicaSetTest {
     private ReplicaSet replicas() {
         return new ReplicaSet(
                 log,
-                node -> Optional.ofNullable(answers.get(node)).flatMap(Reports.Answer::report));
+                node ->
+                        Optional.ofNullable(answers.get(node))
+                                .flatMap(NodeStatuses.Answer::report));
     }
 
     private void reports(String node, CopyReport.Builder copy) {
         NodeReport report =
-                NodeReport.newBuilder().putCopies(Copies.group(log), copy.build()).build();
-        answers.put(node, new Reports.Answer(Optional.of(report), Status.OK));
+                NodeReport.newBuilder().putCopies(Assignments.group(log), copy.build()).build();
+        answers.put(node, new NodeStatuses.Answer(Optional.of(report), Status.OK));
     }
 
     private static CopyReport.Builder open(long next) {
@@ -94,7 +96,7 @@ final class ReplicaSetTest {
 
         reports("b", CopyReport.newBuilder().setProblem("damaged"));
         reports("c", CopyReport.newBuilder());
-        log = Copies.with(log, "c", copy -> copy.setPhase(Phase.PHASE_FENCED));
+        log = Assignments.with(log, "c", copy -> copy.setPhase(Phase.PHASE_FENCED));
         assertThat(isStranded()).isTrue();
     }
 

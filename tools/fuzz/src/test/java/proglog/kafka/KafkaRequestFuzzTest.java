@@ -13,11 +13,11 @@ final class KafkaRequestFuzzTest {
 
     @FuzzTest(maxDuration = "2m")
     void readsRequestsOrRefusesThem(byte[] bytes) {
-        Budget budget = new Budget(Limits.PRODUCE_BYTES);
+        MemoryPool budget = new MemoryPool(Limits.PRODUCE_BYTES);
         FrameReader.Receiver parser =
                 new FrameReader.Receiver() {
                     @Override
-                    public void receive(ByteBuffer request, Budget.Share share, Runnable done) {
+                    public void receive(ByteBuffer request, MemoryPool.Share share, Runnable done) {
                         try {
                             var _ = Wire.read(request);
                         } finally {

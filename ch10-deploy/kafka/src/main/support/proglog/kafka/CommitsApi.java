@@ -1,0 +1,337 @@
+package proglog.kafka;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponsePartition;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
+import org.apache.kafka.common.requests.OffsetFetchResponse;
+import proglog.Deadline;
+import proglog.named.GroupStore;
+import proglog.named.History;
+import proglog.named.Topics;
+import proglog.named.v1.Commit;
+import proglog.named.v1.Group;
+import proglog.security.Action;
+
+/// Stores, returns and deletes the offsets that groups commit. They are kept by the id of the log,
+/// so a topic whose name is used again inherits none. For many threads.
+record CommitsApi(Topics topics, Coordinator coordinator) {
+
+    private static final Commit NONE = Commit.newBuilder().setOffset(-1).setLeaderEpoch(-1).build();
+    private static final short HAS_GROUP_ERROR_FROM = 2;
+    private static final short HAS_GROUPS_FROM = 8;
+    private static final long BYTES_OF_A_COMMIT = 64; // without metadata
+    private static final Duration REFRESH = Duration.ofSeconds(1);
+
+    OffsetCommitResponseData commit(OffsetCommitRequestData asked, Caller caller) {
+        GroupsApi.requireUsable(asked.groupId(), caller);
+        if (asked.topics().stream().anyMatch(this::lacksAPartition)) {
+            var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
+        }
+        OffsetCommitResponseData answer = new OffsetCommitResponseData();
+        Group.Builder change = Group.newBuilder().setName(asked.groupId());
+        List<OffsetCommitResponsePartition> taken = new ArrayList<>();
+        for (var topic : asked.topics()) {
+            OffsetCommitResponseTopic ofTopic =
+                    new OffsetCommitResponseTopic().setName(topic.name());
+            answer.topics().add(ofTopic);
+            for (var partition : topic.partitions()) {
+                var result =
+                        new OffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex());
+                ApiError error =
+                        KafkaErrors.ofGroup(() -> {
+                            change.putCommits(
+                                    id(topic.name(), partition.partitionIndex(), caller),
+                                    commit(partition));
+                            taken.add(result);
+                        });
+                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+            }
+        }
+        if (!taken.isEmpty()) {
+            ApiError error =
+                    KafkaErrors.ofGroup(
+                            () -> await(coordinator.with(led -> store(led, asked, change))));
+            taken.forEach(result -> result.setErrorCode(error.error().code()));
+        }
+        return answer;
+    }
+
+    private boolean lacksAPartition(OffsetCommitRequestData.OffsetCommitRequestTopic asked) {
+        int count = topics.partitions(asked.name()).size();
+        return asked.partitions().stream().anyMatch(one -> one.partitionIndex() >= count);
+    }
+
+    private static Commit commit(OffsetCommitRequestData.OffsetCommitRequestPartition asked) {
+        String metadata = Objects.requireNonNullElse(asked.committedMetadata(), "");
+        if (metadata.length() > Limits.COMMIT_METADATA_CHARACTERS) {
+            throw Errors.OFFSET_METADATA_TOO_LARGE.exception(
+                    "the metadata of a commit may have %s characters; store the rest elsewhere"
+                            .formatted(Limits.COMMIT_METADATA_CHARACTERS));
+        }
+        return Commit.newBuilder()
+                .setOffset(asked.committedOffset())
+                .setLeaderEpoch(asked.committedLeaderEpoch())
+                .setMetadata(metadata)
+                .build();
+    }
+
+    private static CompletableFuture<?> store(
+            Coordinator.Term led, OffsetCommitRequestData asked, Group.Builder change) {
+        int generation = asked.generationIdOrMemberEpoch();
+        ConsumerGroup group =
+                generation < 0
+                        ? led.open(asked.groupId())
+                        : led.find(asked.groupId(), Errors.ILLEGAL_GENERATION);
+        group.requireMayCommit(asked.memberId(), generation, led.now());
+        Group stored = led.stored(asked.groupId());
+        requireRoom(led, stored, change, generation >= 0);
+        Map.copyOf(change.getCommitsMap())
+                .forEach((log, commit) -> {
+                    int epoch =
+                            generation >= 0
+                                    ? group.logEpoch(log)
+                                    : epochWithoutMember(
+                                            commit,
+                                            stored.getCommitsOrDefault(log, NONE),
+                                            led.logEpoch(log));
+                    change.putCommits(log, commit.toBuilder().setLogEpoch(epoch).build());
+                });
+        return led.change(change);
+    }
+
+    // A consumer that is no member cannot be made to read its commit again. While it has read
+    // nothing since a recovery, it repeats the offset that it has committed before.
+    private static int epochWithoutMember(Commit commit, Commit before, int present) {
+        return commit.getOffset() == before.getOffset() ? History.epochOf(before) : present;
+    }
+
+    private static void requireRoom(
+            Coordinator.Term led, Group stored, Group.Builder change, boolean isOfAMember) {
+        long growth =
+                change.getCommitsMap().entrySet().stream()
+                        .mapToLong(commit ->
+                                commit.getValue().getMetadataBytes().size()
+                                        - stored.getCommitsOrDefault(commit.getKey(), NONE)
+                                                .getMetadataBytes()
+                                                .size()
+                                        + (stored.containsCommits(commit.getKey())
+                                                ? 0
+                                                : BYTES_OF_A_COMMIT))
+                        .sum();
+        if (growth > 0) {
+            boolean isBulky = growth > 2 * BYTES_OF_A_COMMIT * change.getCommitsCount();
+            Errors error = Errors.INVALID_COMMIT_OFFSET_SIZE;
+            led.room()
+                    .requireOwn(
+                            change.getName(),
+                            stored.getSerializedSize() + growth,
+                            isOfAMember,
+                            error);
+            led.room()
+                    .requireStored(
+                            led.store().bytes() + growth,
+                            GroupRoom.Claim.of(stored.getCommitsCount() > 0, isOfAMember, isBulky),
+                            error);
+        }
+    }
+
+    private static void await(CompletableFuture<?> done) {
+        var _ = Deadline.after(Limits.PATIENCE).await(done);
+    }
+
+    private long id(String topic, int partition, Caller caller) {
+        caller.requireOnTopic(topic, Action.CONSUME);
+        return topics.partition(topic, partition)
+                .orElseThrow(() -> KafkaErrors.unknown(topics))
+                .getId();
+    }
+
+    OffsetFetchResponseData fetch(OffsetFetchRequestData asked, short version, Caller caller) {
+        if (version < HAS_GROUPS_FROM) {
+            return fetchOne(asked, version, caller);
+        }
+        Map<String, OffsetFetchResponseGroup> groups = new LinkedHashMap<>();
+        for (OffsetFetchRequestGroup group : asked.groups()) {
+            groups.computeIfAbsent(group.groupId(), _ -> fetch(group, caller));
+        }
+        return new OffsetFetchResponseData().setGroups(List.copyOf(groups.values()));
+    }
+
+    // The library converts to and from the last version that has one group.
+    private OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup group, Caller caller) {
+        short version = HAS_GROUPS_FROM - 1;
+        var alone = new OffsetFetchRequestData().setGroups(List.of(group));
+        var asked = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
+        return new OffsetFetchResponse(fetchOne(asked, version, caller), version)
+                .group(group.groupId());
+    }
+
+    // A consumer that is told of no commit starts over, so the groups and the topics must be
+    // current.
+    private OffsetFetchResponseData fetchOne(
+            OffsetFetchRequestData asked, short version, Caller caller) {
+        Map<Long, Commit> commits = new HashMap<>();
+        Errors error =
+                KafkaErrors.ofGroup(
+                                () -> {
+                                    caller.requireToSeeGroup(asked.groupId());
+                                    GroupStore store = coordinator.with(Coordinator.Term::store);
+                                    await(store.consensus().barrier());
+                                    commits.putAll(
+                                            store.groups()
+                                                    .getOrDefault(
+                                                            asked.groupId(),
+                                                            Group.getDefaultInstance())
+                                                    .getCommitsMap());
+                                    KafkaErrors.requireCurrent(topics);
+                                })
+                        .error();
+        OffsetFetchResponseData answer = new OffsetFetchResponseData().setErrorCode(error.code());
+        if (error != Errors.NONE && version >= HAS_GROUP_ERROR_FROM) {
+            return answer;
+        }
+        wanted(asked, commits.keySet(), caller)
+                .forEach((topic, partitions) -> {
+                    Errors own =
+                            error == Errors.NONE
+                                    ? KafkaErrors.ofGroup(() -> caller.requireToSee(topic)).error()
+                                    : error;
+                    OffsetFetchResponseTopic ofTopic =
+                            new OffsetFetchResponseTopic().setName(topic);
+                    answer.topics().add(ofTopic);
+                    for (int partition : partitions) {
+                        Commit commit =
+                                topics.partition(topic, partition)
+                                        .filter(_ -> own == Errors.NONE)
+                                        .filter(log -> commits.containsKey(log.getId()))
+                                        .map(log ->
+                                                History.of(log)
+                                                        .current(
+                                                                commits.getOrDefault(
+                                                                        log.getId(), NONE)))
+                                        .orElse(NONE);
+                        ofTopic.partitions()
+                                .add(
+                                        new OffsetFetchResponsePartition()
+                                                .setPartitionIndex(partition)
+                                                .setCommittedOffset(commit.getOffset())
+                                                .setCommittedLeaderEpoch(commit.getLeaderEpoch())
+                                                .setMetadata(commit.getMetadata())
+                                                .setErrorCode(own.code()));
+                    }
+                });
+        return answer;
+    }
+
+    // Without topics, the request asks for all that have a commit.
+    private Map<String, Set<Integer>> wanted(
+            OffsetFetchRequestData asked, Set<Long> committed, Caller caller) {
+        Map<String, Set<Integer>> wanted = new LinkedHashMap<>();
+        if (asked.topics() != null) {
+            asked.topics()
+                    .forEach(topic ->
+                            wanted.computeIfAbsent(topic.name(), _ -> new LinkedHashSet<>())
+                                    .addAll(topic.partitionIndexes()));
+            return wanted;
+        }
+        topics.all()
+                .forEach((topic, logs) -> {
+                    for (int partition = 0; partition < logs.size(); partition++) {
+                        if (committed.contains(logs.get(partition).getId()) && caller.sees(topic)) {
+                            wanted.computeIfAbsent(topic, _ -> new LinkedHashSet<>())
+                                    .add(partition);
+                        }
+                    }
+                });
+        return wanted;
+    }
+
+    OffsetDeleteResponseData delete(OffsetDeleteRequestData asked, Caller caller) {
+        OffsetDeleteResponseData answer = new OffsetDeleteResponseData();
+        ApiError error = KafkaErrors.ofGroup(() -> delete(asked, caller, answer));
+        return error.isSuccess()
+                ? answer
+                : new OffsetDeleteResponseData().setErrorCode(error.error().code());
+    }
+
+    private void delete(
+            OffsetDeleteRequestData asked, Caller caller, OffsetDeleteResponseData answer) {
+        caller.requireOnGroup(asked.groupId(), Action.MANAGE);
+        topics.refresh(Deadline.never());
+        Set<String> inUse =
+                subscribed(
+                                coordinator.with(led ->
+                                        led.find(asked.groupId(), Errors.GROUP_ID_NOT_FOUND)
+                                                .subscriptions()))
+                        .orElseThrow(() ->
+                                Errors.NON_EMPTY_GROUP.exception("stop the group's members first"));
+        Group.Builder change = Group.newBuilder().setName(asked.groupId());
+        for (var topic : asked.topics()) {
+            OffsetDeleteResponseTopic ofTopic =
+                    new OffsetDeleteResponseTopic().setName(topic.name());
+            answer.topics().add(ofTopic);
+            for (var partition : topic.partitions()) {
+                ApiError error =
+                        KafkaErrors.ofGroup(() -> {
+                            long id = id(topic.name(), partition.partitionIndex(), caller);
+                            if (inUse.contains(topic.name())) {
+                                throw Errors.GROUP_SUBSCRIBED_TO_TOPIC.exception(
+                                        "stop the group's consumers of the topic first");
+                            }
+                            change.addForgotten(id);
+                        });
+                ofTopic.partitions()
+                        .add(
+                                new OffsetDeleteResponsePartition()
+                                        .setPartitionIndex(partition.partitionIndex())
+                                        .setErrorCode(error.error().code()));
+            }
+        }
+        await(coordinator.with(led -> led.change(change)));
+    }
+
+    /// The topics in `subscriptions`; empty if they are not those of consumers.
+    static Optional<Set<String>> subscribed(List<ByteString> subscriptions) {
+        try {
+            return Optional.of(
+                    subscriptions.stream()
+                            .map(ByteString::asReadOnlyByteBuffer)
+                            .flatMap(bytes ->
+                                    ConsumerProtocol.deserializeSubscription(bytes)
+                                            .topics()
+                                            .stream())
+                            .collect(Collectors.toSet()));
+        } catch (RuntimeException _) {
+            return Optional.empty();
+        }
+    }
+}

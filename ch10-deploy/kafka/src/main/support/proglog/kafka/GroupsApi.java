@@ -1,0 +1,305 @@
+package proglog.kafka;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.requests.LeaveGroupResponse;
+import org.jspecify.annotations.Nullable;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.kafka.ConsumerGroup.State;
+import proglog.named.Topics;
+import proglog.named.v1.Generation;
+import proglog.named.v1.Group;
+import proglog.named.v1.Member;
+import proglog.security.Action;
+
+/// The requests of a group's members, and those of tools about groups. For many threads.
+record GroupsApi(Topics topics, Coordinator coordinator) {
+
+    private static final Duration MIN_SESSION = Duration.ofSeconds(1);
+    private static final Duration MAX_SESSION = Duration.ofMinutes(30);
+    private static final Duration MAX_REBALANCE = Duration.ofDays(25); // more than a client can ask
+    private static final int MAX_CLIENT_ID = 200;
+    private static final short INVITES_FROM = 4; // the version in which a client can be given an id
+    private static final String CLASSIC = "classic";
+
+    /// Refuses unless `caller` may use the group `name`.
+    static void requireUsable(String name, Caller caller) {
+        caller.requireOnGroup(name, Action.CONSUME);
+        if (name.isEmpty() || name.length() > Limits.GROUP_NAME_CHARACTERS) {
+            throw Errors.INVALID_GROUP_ID.exception(
+                    "set group.id to 1 to %s characters".formatted(Limits.GROUP_NAME_CHARACTERS));
+        }
+    }
+
+    JoinGroupResponseData join(Request request, JoinGroupRequestData asked, Connection connection) {
+        requireUsable(asked.groupId(), connection.caller());
+        Member member = member(request, asked, connection.caller());
+        Map<String, ByteString> protocols = new LinkedHashMap<>();
+        asked.protocols()
+                .forEach(one ->
+                        protocols.putIfAbsent(one.name(), ByteString.copyFrom(one.metadata())));
+        boolean isNew = asked.memberId().isEmpty();
+        CompletableFuture<JoinGroupResponseData> answer =
+                coordinator.with(led -> {
+                    led.requireRoom(
+                            asked.groupId(),
+                            asked.size(new ObjectSerializationCache(), request.version()),
+                            !isNew);
+                    ConsumerGroup group =
+                            isNew
+                                    ? led.open(asked.groupId())
+                                    : led.find(asked.groupId(), Errors.UNKNOWN_MEMBER_ID);
+                    if (isNew) {
+                        group.invite(member, asked.protocolType(), protocols.keySet(), led.now());
+                    }
+                    return isNew && request.version() >= INVITES_FROM
+                            ? CompletableFuture.completedFuture(
+                                    new JoinGroupResponseData()
+                                            .setErrorCode(Errors.MEMBER_ID_REQUIRED.code())
+                                            .setMemberId(member.getId()))
+                            : group.join(member, asked.protocolType(), protocols, led.now());
+                });
+        return connection.await(answer, Deadline.after(MAX_REBALANCE));
+    }
+
+    private static Member member(Request request, JoinGroupRequestData asked, Caller caller) {
+        if (asked.groupInstanceId() != null) {
+            throw Errors.UNSUPPORTED_VERSION.exception(
+                    "Proglog has no static members: remove group.instance.id");
+        }
+        if (asked.sessionTimeoutMs() < MIN_SESSION.toMillis()
+                || asked.sessionTimeoutMs() > MAX_SESSION.toMillis()) {
+            throw Errors.INVALID_SESSION_TIMEOUT.exception(
+                    "set session.timeout.ms to %s to %s"
+                            .formatted(MIN_SESSION.toMillis(), MAX_SESSION.toMillis()));
+        }
+        String client = request.header().clientId();
+        String name = client.substring(0, Math.min(client.length(), MAX_CLIENT_ID));
+        return Member.newBuilder()
+                .setId(
+                        asked.memberId().isEmpty()
+                                ? name + "-" + UUID.randomUUID()
+                                : asked.memberId())
+                .setClientId(name)
+                .setHost("/" + caller.address().getAddress().getHostAddress())
+                .setSessionMillis(asked.sessionTimeoutMs())
+                .setRebalanceMillis(
+                        asked.rebalanceTimeoutMs() > 0
+                                ? asked.rebalanceTimeoutMs()
+                                : asked.sessionTimeoutMs())
+                .build();
+    }
+
+    SyncGroupResponseData sync(SyncGroupRequestData asked, Connection connection) {
+        requireUsable(asked.groupId(), connection.caller());
+        Map<String, ByteString> shares = new HashMap<>();
+        asked.assignments()
+                .forEach(one -> shares.put(one.memberId(), ByteString.copyFrom(one.assignment())));
+        CompletableFuture<SyncGroupResponseData> answer =
+                coordinator.with(led -> {
+                    ConsumerGroup group = led.find(asked.groupId(), Errors.UNKNOWN_MEMBER_ID);
+                    if (!shares.isEmpty()) {
+                        led.requireRoom(
+                                asked.groupId(),
+                                shares.values().stream().mapToLong(ByteString::size).sum(),
+                                true);
+                    }
+                    var share =
+                            group.sync(asked.memberId(), asked.generationId(), shares, led.now());
+                    led.save(asked.groupId(), group);
+                    return share;
+                });
+        return connection.await(answer, Deadline.after(MAX_REBALANCE));
+    }
+
+    HeartbeatResponseData heartbeat(HeartbeatRequestData asked, Caller caller) {
+        requireUsable(asked.groupId(), caller);
+        return coordinator.with(led -> {
+            led.find(asked.groupId(), Errors.UNKNOWN_MEMBER_ID)
+                    .heartbeat(asked.memberId(), asked.generationId(), led.now());
+            return new HeartbeatResponseData();
+        });
+    }
+
+    LeaveGroupResponseData leave(LeaveGroupRequest request, Caller caller) {
+        String name = request.data().groupId();
+        requireUsable(name, caller);
+        List<MemberResponse> results =
+                coordinator.with(led ->
+                        request.members().stream().map(one -> leave(led, name, one)).toList());
+        return new LeaveGroupResponse(results, Errors.NONE, 0, request.version()).data();
+    }
+
+    private static MemberResponse leave(Coordinator.Term led, String name, MemberIdentity member) {
+        ApiError error =
+                KafkaErrors.ofGroup(() -> {
+                    ConsumerGroup group = led.find(name, Errors.UNKNOWN_MEMBER_ID);
+                    group.leave(member.memberId(), led.now());
+                    led.save(name, group);
+                });
+        return new MemberResponse()
+                .setMemberId(member.memberId())
+                .setGroupInstanceId(member.groupInstanceId())
+                .setErrorCode(error.error().code());
+    }
+
+    // A tool asks every broker, and must not take an election for an empty list.
+    ListGroupsResponseData list(ListGroupsRequestData asked, Caller caller) {
+        if (topics.ledGroups().isEmpty()) {
+            if (KafkaErrors.ofGroup(() -> KafkaErrors.requireCurrent(topics)).isFailure()) {
+                throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
+            }
+            if (topics.hasGroups()
+                    && topics.coordinator(Deadline.after(Duration.ZERO))
+                            .filter(leader -> !leader.name().equals(topics.self()))
+                            .isEmpty()) {
+                throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
+            }
+            return new ListGroupsResponseData();
+        }
+        Map<String, ListedGroup> all = new TreeMap<>();
+        coordinator
+                .with(Coordinator.Term::store)
+                .groups()
+                .forEach((name, group) ->
+                        all.put(name, listed(name, State.EMPTY, group.getGeneration())));
+        var _ =
+                coordinator.with(led -> {
+                    led.inUse()
+                            .forEach((name, group) -> {
+                                if (!group.isUnused() || all.containsKey(name)) {
+                                    all.put(name, listed(name, group.state(), group.generation()));
+                                }
+                            });
+                    return all;
+                });
+        return new ListGroupsResponseData()
+                .setGroups(
+                        all.values().stream()
+                                .filter(group -> caller.seesGroup(group.groupId()))
+                                .filter(group -> passes(asked.statesFilter(), group.groupState()))
+                                .filter(group -> passes(asked.typesFilter(), CLASSIC))
+                                .toList());
+    }
+
+    private static ListedGroup listed(String name, State state, Generation generation) {
+        return new ListedGroup()
+                .setGroupId(name)
+                .setGroupType(CLASSIC)
+                .setGroupState(state.shown)
+                .setProtocolType(generation.getProtocolType());
+    }
+
+    private static boolean passes(List<String> filter, String value) {
+        return filter.isEmpty()
+                || filter.stream().map(String::strip).anyMatch(value::equalsIgnoreCase);
+    }
+
+    DescribeGroupsResponseData describe(DescribeGroupsRequestData asked, Caller caller) {
+        DescribeGroupsResponseData answer = new DescribeGroupsResponseData();
+        for (String name : new LinkedHashSet<>(asked.groups())) {
+            DescribedGroup result = new DescribedGroup().setGroupId(name);
+            ApiError error =
+                    KafkaErrors.ofGroup(() -> {
+                        caller.requireToSeeGroup(name);
+                        var _ =
+                                coordinator.with(
+                                        led -> describe(led.find(name).orElse(null), result));
+                    });
+            answer.groups().add(result.setErrorCode(error.error().code()));
+        }
+        return answer;
+    }
+
+    // During a rebalance the members have no partitions to show.
+    private static DescribedGroup describe(@Nullable ConsumerGroup group, DescribedGroup result) {
+        if (group == null) {
+            return result.setGroupState("Dead");
+        }
+        Generation now = group.generation();
+        boolean isStable = group.state() == State.STABLE;
+        for (Member member : now.getMembersList()) {
+            DescribedGroupMember shown =
+                    new DescribedGroupMember()
+                            .setMemberId(member.getId())
+                            .setClientId(member.getClientId())
+                            .setClientHost(member.getHost());
+            result.members()
+                    .add(
+                            isStable
+                                    ? shown.setMemberMetadata(
+                                                    member.getSubscription().toByteArray())
+                                            .setMemberAssignment(
+                                                    member.getAssignment().toByteArray())
+                                    : shown);
+        }
+        return result.setGroupState(group.state().shown)
+                .setProtocolType(now.getProtocolType())
+                .setProtocolData(isStable ? now.getProtocol() : "");
+    }
+
+    DeleteGroupsResponseData delete(DeleteGroupsRequestData asked, Caller caller) {
+        DeleteGroupsResponseData answer = new DeleteGroupsResponseData();
+        for (String name : new LinkedHashSet<>(asked.groupsNames())) {
+            ApiError error =
+                    KafkaErrors.ofGroup(() -> {
+                        caller.requireOnGroup(name, Action.MANAGE);
+                        delete(name);
+                    });
+            answer.results()
+                    .add(
+                            new DeletableGroupResult()
+                                    .setGroupId(name)
+                                    .setErrorCode(error.error().code()));
+        }
+        return answer;
+    }
+
+    private void delete(String name) {
+        CompletableFuture<?> deleted =
+                coordinator.with(led -> {
+                    if (led.find(name, Errors.GROUP_ID_NOT_FOUND).state() != State.EMPTY) {
+                        throw Errors.NON_EMPTY_GROUP.exception("stop the group's members first");
+                    }
+                    return led.change(Group.newBuilder().setName(name).setIsDeleted(true));
+                });
+        try {
+            var _ = Deadline.after(Limits.PATIENCE).await(deleted);
+        } catch (CommitLogException failure) {
+            coordinator.resign();
+            throw failure;
+        }
+    }
+}

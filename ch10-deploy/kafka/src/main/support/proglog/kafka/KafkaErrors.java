@@ -1,0 +1,166 @@
+package proglog.kafka;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.CorruptLogException;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OutcomeUnknownException;
+import proglog.named.Partition;
+import proglog.named.Topics;
+import proglog.named.v1.LogState;
+
+/// Turns the failures of logs into Kafka's errors. Many responses have no field for a message, and
+/// many clients drop it, so a refusal also goes to the server log.
+final class KafkaErrors {
+
+    private static final Logger logger = LoggerFactory.getLogger(KafkaErrors.class);
+
+    private static final Duration REFRESH = Duration.ofSeconds(2);
+    private static final ScopedValue<Consumer<ApiError>> REPORTS = ScopedValue.newInstance();
+
+    // Steps of the protocol, which clients handle, and denials, which the audit log has.
+    private static final Set<Errors> UNREPORTED =
+            EnumSet.of(
+                    Errors.NONE,
+                    Errors.REBALANCE_IN_PROGRESS,
+                    Errors.UNKNOWN_MEMBER_ID,
+                    Errors.ILLEGAL_GENERATION,
+                    Errors.OFFSET_OUT_OF_RANGE,
+                    Errors.TOPIC_ALREADY_EXISTS,
+                    Errors.GROUP_ID_NOT_FOUND,
+                    Errors.TOPIC_AUTHORIZATION_FAILED,
+                    Errors.GROUP_AUTHORIZATION_FAILED,
+                    Errors.CLUSTER_AUTHORIZATION_FAILED);
+
+    private KafkaErrors() {}
+
+    /// Runs `work`, whose refusals go to `log`.
+    static void reportTo(Consumer<ApiError> log, Runnable work) {
+        ScopedValue.where(REPORTS, log).run(work);
+    }
+
+    /// Logs a refusal of the current thread's client. Of the errors that clients retry, it logs
+    /// only those that a change of leader does not explain.
+    static void report(ApiError refusal) {
+        Errors error = refusal.error();
+        boolean isRoutine =
+                UNREPORTED.contains(error)
+                        || (error.exception() instanceof RetriableException
+                                && error != Errors.NOT_ENOUGH_REPLICAS
+                                && error != Errors.CORRUPT_MESSAGE);
+        if (!isRoutine && REPORTS.isBound()) {
+            REPORTS.get().accept(refusal);
+        }
+    }
+
+    /// Why `failure` ends a connection. The port's own exceptions say it in their message.
+    static String reason(Throwable failure) {
+        boolean isOwn =
+                failure instanceof CommitLogException
+                        || failure.getClass() == IllegalArgumentException.class
+                        || failure.getClass() == IllegalStateException.class;
+        return isOwn && failure.getMessage() != null ? failure.getMessage() : failure.toString();
+    }
+
+    /// Runs `work` on a partition, and returns its error.
+    static ApiError ofPartition(Runnable work) {
+        return of(work, Errors.NOT_LEADER_OR_FOLLOWER, Errors.REQUEST_TIMED_OUT);
+    }
+
+    /// The same for work on a consumer group.
+    static ApiError ofGroup(Runnable work) {
+        return of(work, Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    /// The same for a change of topics.
+    static ApiError ofTopic(Runnable work) {
+        return of(work, Errors.NOT_CONTROLLER, Errors.REQUEST_TIMED_OUT);
+    }
+
+    private static ApiError of(Runnable work, Errors unavailable, Errors unknown) {
+        ApiError error = attempt(work, unavailable, unknown);
+        report(error);
+        return error;
+    }
+
+    private static ApiError attempt(Runnable work, Errors unavailable, Errors unknown) {
+        try {
+            work.run();
+            return ApiError.NONE;
+        } catch (ApiException refusal) {
+            return new ApiError(Errors.forException(refusal), refusal.getMessage());
+        } catch (OffsetOutOfRangeException outside) {
+            return new ApiError(Errors.OFFSET_OUT_OF_RANGE, outside.getMessage());
+        } catch (OutcomeUnknownException doubt) {
+            return new ApiError(unknown, doubt.getMessage());
+        } catch (CorruptLogException damage) {
+            logger.error("a client of Kafka's port has met damage: {}", damage.getMessage());
+            return new ApiError(
+                    Errors.KAFKA_STORAGE_ERROR, "the log is damaged; the server log says where");
+        } catch (CommitLogException failure) {
+            return new ApiError(unavailable, failure.getMessage());
+        } catch (StatusRuntimeException refusal) {
+            return new ApiError(of(refusal.getStatus()), refusal.getStatus().getDescription());
+        }
+    }
+
+    private static Errors of(Status status) {
+        return switch (status.getCode()) {
+            case ALREADY_EXISTS -> Errors.TOPIC_ALREADY_EXISTS;
+            case NOT_FOUND -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            default -> Errors.POLICY_VIOLATION;
+        };
+    }
+
+    /// The partitions of `topic`, of which there is one at least.
+    static List<LogState> partitions(Topics topics, String topic) {
+        List<LogState> found = topics.partitions(topic);
+        if (found.isEmpty()) {
+            throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();
+        }
+        return found;
+    }
+
+    /// The partition, which this node leads.
+    static Partition led(Topics topics, String topic, int partition) {
+        return topics.led(topics.partition(topic, partition).orElseThrow(() -> unknown(topics)))
+                .orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
+    }
+
+    /// The failure for a partition that this node does not know, which may be the node's fault.
+    static RuntimeException unknown(Topics topics) {
+        return topics.seemsCurrent() ? Errors.UNKNOWN_TOPIC_OR_PARTITION.exception() : stale();
+    }
+
+    /// Fails unless the node may answer from its catalogue, which needs no majority of the nodes.
+    static void requireCurrent(Topics topics) {
+        if (!ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess()
+                && !topics.seemsCurrent()) {
+            throw stale();
+        }
+    }
+
+    private static RuntimeException stale() {
+        return new LogUnavailableException("this node is cut off or behind: ask another one");
+    }
+
+    /// The one refusal of a transaction that both the Java client and librdkafka take as final.
+    static ApiException transaction() {
+        return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception(
+                "Proglog has no transactions: remove transactional.id");
+    }
+}

@@ -1,0 +1,267 @@
+package proglog.kafka;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
+import proglog.Deadline;
+import proglog.HostPort;
+import proglog.LogUnavailableException;
+import proglog.logs.v1.Retention;
+import proglog.named.Topics;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.security.Action;
+
+/// Tells clients the brokers, the topics, and the leaders of partitions. For many threads.
+///
+/// @param autoCreated the partitions of a topic that is created because a client names it, or 0
+record MetadataApi(Topics topics, int autoCreated, String clusterId) {
+
+    private static final Duration REFRESH = Duration.ofMillis(500);
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final Duration FIRST_LEADER = Duration.ofSeconds(2);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(10);
+    private static final String NOT_CREATED = "the topic '%s' is not created on first use: %s";
+    private static final short NAME_MAY_LACK_FROM = 12;
+
+    /// The id of the topic with these partitions.
+    static Uuid id(List<LogState> partitions) {
+        return new Uuid(partitions.getFirst().getId(), partitions.getFirst().getCreatedMillis());
+    }
+
+    // Every node takes changes of topics, so each names itself as the controller.
+    MetadataResponseData describe(MetadataRequest request, Caller caller) {
+        boolean isCurrent =
+                KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess();
+        boolean isUsable = isCurrent || topics.seemsCurrent();
+        if (!isUsable && request.isAllTopics()) { // a list has no field for an error
+            throw new LogUnavailableException(
+                    "this node is cut off or behind, and does not know which topics there are");
+        }
+        List<MetadataRequestTopic> asked =
+                request.isAllTopics()
+                        ? topics.all().keySet().stream()
+                                .filter(caller::sees)
+                                .map(name -> new MetadataRequestTopic().setName(name))
+                                .toList()
+                        : request.data().topics().stream()
+                                .map(MetadataApi::plain)
+                                .distinct()
+                                .toList();
+        boolean mayCreate = isCurrent && request.allowAutoTopicCreation() && !request.isAllTopics();
+        awaitFirstLeaders(asked, caller);
+        Brokers brokers = new Brokers(topics.brokers());
+        MetadataResponseData answer =
+                new MetadataResponseData()
+                        .setClusterId(clusterId)
+                        .setControllerId(brokers.id(topics.self()));
+        for (Topics.Broker broker : brokers.listed()) {
+            HostPort address = HostPort.parse(broker.address());
+            answer.brokers()
+                    .add(
+                            new MetadataResponseBroker()
+                                    .setNodeId(brokers.id(broker.name()))
+                                    .setHost(address.host())
+                                    .setPort(address.port()));
+        }
+        for (MetadataRequestTopic topic : asked) {
+            MetadataResponseTopic described = describe(topic, brokers, isCurrent, isUsable, caller);
+            // As in Kafka, the answer that creates a topic tells the client to ask again.
+            if (mayCreate && described.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+                described.setErrorCode(create(topic.name(), caller).code());
+            }
+            if (described.name() == null && request.version() < NAME_MAY_LACK_FROM) {
+                described.setName("");
+            }
+            // A list of all topics leaves out one that has been deleted meanwhile.
+            if (!request.isAllTopics() || described.errorCode() == Errors.NONE.code()) {
+                answer.topics().add(described);
+            }
+        }
+        return answer;
+    }
+
+    // In Kafka a partition has a leader from its creation on. Some clients reject a whole answer
+    // for one partition without, even if that is of a topic which another client is creating.
+    private void awaitFirstLeaders(List<MetadataRequestTopic> asked, Caller caller) {
+        long now = System.currentTimeMillis();
+        List<LogState> young =
+                asked.stream()
+                        .map(this::name)
+                        .flatMap(topic ->
+                                topics.partitions(topic).stream()
+                                        .filter(log ->
+                                                Math.abs(now - log.getCreatedMillis())
+                                                                < ELECTION.toMillis()
+                                                        && caller.sees(topic)))
+                        .toList();
+        var _ =
+                Deadline.after(FIRST_LEADER)
+                        .poll(
+                                POLL_PERIOD,
+                                () ->
+                                        young.stream()
+                                                .allMatch(log -> topics.leader(log).isPresent()));
+    }
+
+    // Without what does not count, so that no topic is described many times.
+    private static MetadataRequestTopic plain(MetadataRequestTopic asked) {
+        return asked.topicId().equals(Uuid.ZERO_UUID)
+                ? new MetadataRequestTopic().setName(asked.name())
+                : new MetadataRequestTopic().setTopicId(asked.topicId());
+    }
+
+    private String name(MetadataRequestTopic asked) {
+        if (asked.topicId().equals(Uuid.ZERO_UUID)) {
+            return Objects.requireNonNullElse(asked.name(), "");
+        }
+        return topics.all().entrySet().stream()
+                .filter(topic -> id(topic.getValue()).equals(asked.topicId()))
+                .map(Map.Entry::getKey)
+                .findAny()
+                .orElse("");
+    }
+
+    // Returns the error for the client; another client may have created the topic first. A client
+    // that may not create it is told only that it is missing, for a consumer then waits for it.
+    private Errors create(String topic, Caller caller) {
+        if (autoCreated == 0 || !caller.mayOnTopic(topic, Action.MANAGE)) {
+            String advice =
+                    autoCreated == 0
+                            ? "set kafka-auto-create"
+                            : "give the client the permission manage on it";
+            KafkaErrors.report(
+                    new ApiError(
+                            Errors.POLICY_VIOLATION,
+                            NOT_CREATED.formatted(topic, "run proglog log create, or " + advice)));
+            return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        }
+        ApiError error =
+                KafkaErrors.ofTopic(() -> {
+                    try {
+                        topics.create(
+                                topic,
+                                0,
+                                autoCreated,
+                                Retention.getDefaultInstance(),
+                                Deadline.after(Duration.ZERO));
+                    } catch (StatusRuntimeException refusal) {
+                        if (refusal.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+                            throw Errors.POLICY_VIOLATION.exception(
+                                    NOT_CREATED.formatted(
+                                            topic, refusal.getStatus().getDescription()));
+                        }
+                    }
+                });
+        return error.is(Errors.POLICY_VIOLATION) && topics.partitions(topic).isEmpty()
+                ? Errors.POLICY_VIOLATION
+                : Errors.LEADER_NOT_AVAILABLE;
+    }
+
+    // Only a current catalogue can say that there is no such topic.
+    private MetadataResponseTopic describe(
+            MetadataRequestTopic asked,
+            Brokers brokers,
+            boolean isCurrent,
+            boolean isUsable,
+            Caller caller) {
+        String name = name(asked);
+        boolean isById = !asked.topicId().equals(Uuid.ZERO_UUID);
+        MetadataResponseTopic topic =
+                new MetadataResponseTopic()
+                        .setName(isById ? null : name)
+                        .setTopicId(asked.topicId());
+        ApiError error =
+                KafkaErrors.ofTopic(() -> {
+                    if (isById && !isCurrent && name.isEmpty()) {
+                        throw Errors.LEADER_NOT_AVAILABLE.exception();
+                    }
+                    if (!Topics.isName(name)) {
+                        throw (isById ? Errors.UNKNOWN_TOPIC_ID : Errors.INVALID_TOPIC_EXCEPTION)
+                                .exception(
+                                        isById
+                                                ? "no topic has this id"
+                                                : "name a topic with 1 to 249 letters, digits,"
+                                                        + " dots, hyphens and underscores");
+                    }
+                    caller.requireToSee(name);
+                    if (!isUsable || (!isCurrent && topics.partitions(name).isEmpty())) {
+                        throw Errors.LEADER_NOT_AVAILABLE.exception();
+                    }
+                    List<LogState> logs = KafkaErrors.partitions(topics, name);
+                    topic.setName(name).setTopicId(id(logs));
+                    logs.forEach(log ->
+                            topic.partitions()
+                                    .add(
+                                            describe(log, brokers)
+                                                    .setPartitionIndex(topic.partitions().size())));
+                });
+        return topic.setErrorCode(error.error().code());
+    }
+
+    private MetadataResponsePartition describe(LogState log, Brokers brokers) {
+        List<String> copies = log.getCopiesList().stream().map(CopyState::getNode).toList();
+        MetadataResponsePartition partition =
+                new MetadataResponsePartition()
+                        .setReplicaNodes(copies.stream().map(brokers::id).toList())
+                        .setIsrNodes(topics.inSync(log).stream().map(brokers::id).toList())
+                        .setOfflineReplicas(
+                                copies.stream()
+                                        .filter(node -> brokers.address(node).isEmpty())
+                                        .map(brokers::id)
+                                        .toList());
+        Optional<Topics.Leader> leader =
+                topics.leader(log).filter(one -> brokers.address(one.name()).isPresent());
+        return leader.isPresent()
+                ? partition
+                        .setLeaderId(brokers.id(leader.get().name()))
+                        .setLeaderEpoch((int) leader.get().term())
+                : partition.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
+    }
+
+    FindCoordinatorResponseData findCoordinator(FindCoordinatorRequestData request, Caller caller) {
+        FindCoordinatorResponseData answer =
+                new FindCoordinatorResponseData().setNodeId(-1).setPort(-1);
+        ApiError error =
+                KafkaErrors.ofGroup(() -> {
+                    if (request.keyType() != FindCoordinatorRequest.CoordinatorType.GROUP.id()) {
+                        throw KafkaErrors.transaction();
+                    }
+                    caller.requireToSeeGroup(request.key());
+                    String node =
+                            topics.coordinator(Deadline.after(ELECTION))
+                                    .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)
+                                    .name();
+                    Brokers brokers = new Brokers(topics.brokers());
+                    HostPort address =
+                            brokers.address(node)
+                                    .orElseThrow(() ->
+                                            Errors.COORDINATOR_NOT_AVAILABLE.exception(
+                                                    node + " has no kafka-port"));
+                    answer.setNodeId(brokers.id(node))
+                            .setHost(address.host())
+                            .setPort(address.port());
+                });
+        boolean isFinal = error.isSuccess() || error.exception() instanceof AuthorizationException;
+        return answer.setErrorCode(
+                        (isFinal ? error.error() : Errors.COORDINATOR_NOT_AVAILABLE).code())
+                .setErrorMessage(error.message());
+    }
+}

@@ -1,0 +1,151 @@
+package proglog.kafka;
+
+import java.util.Optional;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import proglog.CommitLog;
+import proglog.Consistency;
+import proglog.Deadline;
+import proglog.LogRecord;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.named.History;
+import proglog.named.Partition;
+import proglog.named.Topics;
+
+/// Finds the beginning and the end of a partition, the first record from a time on, and where a
+/// consumer must go on after a recovery. For many threads.
+record OffsetsApi(Topics topics) {
+
+    private static final long PAST_END = Long.MAX_VALUE - 1;
+    private static final short HAS_EPOCH_FROM = 4;
+
+    /// The offsets of `log`, with every record that was acknowledged before this call.
+    static OffsetRange confirmed(CommitLog log) {
+        try {
+            var _ = log.read(PAST_END, Consistency.LINEARIZABLE, Deadline.after(Limits.PATIENCE));
+            return log.offsets();
+        } catch (OffsetOutOfRangeException outside) {
+            return outside.range();
+        }
+    }
+
+    /// Refuses a client whose leader epoch is from before the last recovery of `partition`. It then
+    /// refreshes its metadata, and validates its position with [#endOfEpoch].
+    static Partition requireEpoch(Partition partition, int clients) {
+        if (clients >= 0 && clients < partition.history().epoch()) {
+            throw Errors.FENCED_LEADER_EPOCH.exception();
+        }
+        return partition;
+    }
+
+    OffsetForLeaderEpochResponseData endOfEpoch(
+            OffsetForLeaderEpochRequestData request, Caller caller) {
+        OffsetForLeaderEpochResponseData answer = new OffsetForLeaderEpochResponseData();
+        for (OffsetForLeaderTopic topic : request.topics()) {
+            var ofTopic = new OffsetForLeaderTopicResult().setTopic(topic.topic());
+            answer.topics().add(ofTopic);
+            for (OffsetForLeaderPartition asked : topic.partitions()) {
+                EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
+                ApiError error =
+                        KafkaErrors.ofPartition(() -> {
+                            caller.requireToSee(topic.topic());
+                            endOfEpoch(
+                                    KafkaErrors.led(topics, topic.topic(), asked.partition()),
+                                    asked,
+                                    result);
+                        });
+                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+            }
+        }
+        return answer;
+    }
+
+    private static void endOfEpoch(
+            Partition partition, OffsetForLeaderPartition asked, EpochEndOffset result) {
+        History history = requireEpoch(partition, asked.currentLeaderEpoch()).history();
+        if (asked.leaderEpoch() >= 0) {
+            result.setEndOffset(
+                            history.divergence(asked.leaderEpoch())
+                                    .orElseGet(() -> confirmed(partition.log()).next()))
+                    .setLeaderEpoch(asked.leaderEpoch());
+        }
+    }
+
+    ListOffsetsResponseData list(ListOffsetsRequestData request, short version, Caller caller) {
+        ListOffsetsResponseData answer = new ListOffsetsResponseData();
+        for (ListOffsetsTopic topic : request.topics()) {
+            ListOffsetsTopicResponse ofTopic = new ListOffsetsTopicResponse().setName(topic.name());
+            answer.topics().add(ofTopic);
+            for (ListOffsetsPartition asked : topic.partitions()) {
+                ListOffsetsPartitionResponse result =
+                        new ListOffsetsPartitionResponse()
+                                .setPartitionIndex(asked.partitionIndex());
+                ApiError error =
+                        KafkaErrors.ofPartition(() -> {
+                            caller.requireToSee(topic.name());
+                            Partition partition =
+                                    KafkaErrors.led(topics, topic.name(), asked.partitionIndex());
+                            find(partition, asked.timestamp(), result);
+                            if (version >= HAS_EPOCH_FROM && asked.timestamp() < 0) {
+                                result.setLeaderEpoch(partition.history().epoch());
+                            }
+                        });
+                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+            }
+        }
+        return answer;
+    }
+
+    private static void find(Partition partition, long time, ListOffsetsPartitionResponse result) {
+        OffsetRange held = confirmed(partition.log());
+        if (time == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
+            result.setOffset(held.first());
+        } else if (time == ListOffsetsRequest.LATEST_TIMESTAMP) {
+            result.setOffset(held.next());
+        } else if (time < 0) {
+            throw Errors.UNSUPPORTED_VERSION.exception(
+                    "ask for the earliest offset, the latest, or that of a time");
+        } else {
+            search(partition, held, time)
+                    .ifPresent(record ->
+                            result.setOffset(record.offset()).setTimestamp(timestamp(record)));
+        }
+    }
+
+    private static Optional<LogRecord> search(Partition partition, OffsetRange held, long time) {
+        try {
+            return partition.spansFrom(time).stream()
+                    .filter(span -> span.next() > held.first() && span.first() < held.next())
+                    .map(span ->
+                            new OffsetRange(
+                                    Math.max(span.first(), held.first()),
+                                    Math.min(span.next(), held.next())))
+                    .flatMap(span ->
+                            FetchedRecords.find(
+                                    partition.log(), span, record -> timestamp(record) >= time)
+                                    .stream())
+                    .findFirst();
+        } catch (OffsetOutOfRangeException _) {
+            throw new LogUnavailableException("retention has deleted records meanwhile");
+        }
+    }
+
+    private static long timestamp(LogRecord record) {
+        return FetchedRecords.opened(record).timestamp();
+    }
+}

@@ -1,0 +1,123 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import proglog.Bytes;
+import proglog.LogUnavailableException;
+import proglog.consensus.Consensus;
+import proglog.consensus.Engine;
+import proglog.consensus.StateMachine;
+
+/// Lets the leaders on a node refuse commands for which there is no [DiskSpace], before they are in
+/// Raft's log. There they would wait for room, and a change of the catalogue would wait behind
+/// them. For many threads.
+final class DiskAdmission {
+
+    private static final String OTHERS_ARE_FULL =
+            "the disks of too many other nodes are full: delete a log, lower its retention, or"
+                    + " enlarge their volumes";
+
+    private final AtomicLong inFlight = new AtomicLong(); // bytes, while there is little room
+    private final AtomicLong budget = new AtomicLong(); // of the default log, in the same case
+    private volatile long followersRoom = DiskSpace.PLENTY_BYTES; // by the disk's watch
+    private volatile Optional<DiskSpace> disk = Optional.empty(); // set once, by heed
+    private volatile Optional<Consensus<?>> defaultLog = Optional.empty(); // set by its start
+
+    /// Goes by `space` from now on.
+    void heed(DiskSpace space) {
+        disk = Optional.of(space);
+    }
+
+    /// A majority of the nodes has `room` each. A follower in the default log must store whatever
+    /// its leader sends, so the leader takes only a part of that until the next call.
+    void majorityHas(long room) {
+        budget.set(room / 2);
+        followersRoom = room;
+    }
+
+    /// What the engine of the default log has started, without this admission.
+    Consensus<?> defaultLog() {
+        return defaultLog.orElseThrow();
+    }
+
+    /// `engine`, which replicates a named log.
+    Engine ofNamedLog(Engine engine) {
+        return new ForwardingEngine(engine) {
+            @Override
+            public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
+                return new Guarded<>(engine.start(machine), false);
+            }
+        };
+    }
+
+    /// `engine`, which replicates the default log. Changes of the catalogue always pass.
+    Engine ofDefaultLog(Engine engine) {
+        return new ForwardingEngine(engine) {
+            @Override
+            public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
+                Consensus<R> raft = engine.start(machine);
+                defaultLog = Optional.of(raft);
+                return new Guarded<>(raft, true);
+            }
+        };
+    }
+
+    /// Runs `proposal` of a command of `bytes`, or fails with the reason why there is no room.
+    <R> CompletableFuture<R> admit(
+            long bytes, boolean isOfDefaultLog, Supplier<CompletableFuture<R>> proposal) {
+        long theirs = followersRoom;
+        if (isOfDefaultLog
+                && theirs < DiskSpace.PLENTY_BYTES
+                && (theirs < Math.max(bytes, DiskSpace.LEAST_BYTES)
+                        || budget.getAndAdd(-bytes) <= 0)) {
+            return refused(disk.flatMap(DiskSpace::obstacle).orElse(OTHERS_ARE_FULL));
+        }
+        long room = disk.isPresent() ? disk.get().room() : DiskSpace.PLENTY_BYTES;
+        if (room == DiskSpace.PLENTY_BYTES) {
+            return proposal.get();
+        }
+        if (inFlight.addAndGet(bytes) > room || room < DiskSpace.LEAST_BYTES) {
+            inFlight.addAndGet(-bytes);
+            return refused(disk.orElseThrow().refusal());
+        }
+        try {
+            CompletableFuture<R> result = proposal.get();
+            var _ = result.whenComplete((_, _) -> inFlight.addAndGet(-bytes));
+            return result;
+        } catch (RuntimeException failure) {
+            inFlight.addAndGet(-bytes);
+            throw failure;
+        }
+    }
+
+    private static <R> CompletableFuture<R> refused(String reason) {
+        return CompletableFuture.failedFuture(new LogUnavailableException(reason));
+    }
+
+    private final class Guarded<R> extends ForwardingConsensus<R> {
+
+        private final Consensus<R> raft;
+        private final boolean isDefaultLog;
+
+        Guarded(Consensus<R> raft, boolean isDefaultLog) {
+            super(raft);
+            this.raft = raft;
+            this.isDefaultLog = isDefaultLog;
+        }
+
+        @Override
+        public CompletableFuture<R> propose(long term, Bytes command) {
+            return isDefaultLog && Catalogue.isChange(command)
+                    ? raft.propose(term, command)
+                    : admit(command.length(), isDefaultLog, () -> raft.propose(term, command));
+        }
+
+        @Override
+        public Optional<String> obstacle() {
+            return raft.obstacle().or(() -> disk.flatMap(DiskSpace::obstacle));
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+
+/// The thread that looks after the node's [DiskSpace] twice a second. It keeps or releases the
+/// reserve, tells the [DiskAdmission] how much room the other nodes have, and lets those lead while
+/// this disk is full. For one thread at a time.
+final class DiskWatch {
+
+    private static final Logger logger = LoggerFactory.getLogger(DiskWatch.class);
+    private static final Duration PERIOD = Duration.ofMillis(500);
+
+    private final Routes routes;
+    private final ReplicaContext node;
+    private final DiskSpace disk;
+    private boolean wasFull;
+
+    DiskWatch(Routes routes) {
+        this.routes = routes;
+        this.node = routes.node();
+        this.disk = node.disk();
+    }
+
+    /// The work of the thread.
+    void run() throws InterruptedException {
+        while (true) {
+            try {
+                if (disk.isKept() || node.catalogue().isInUse()) {
+                    look();
+                }
+            } catch (RuntimeException failure) {
+                logger.debug("the disk could not be looked at", failure);
+            }
+            Thread.sleep(PERIOD);
+        }
+    }
+
+    private void look() {
+        if (node.admission().defaultLog().obstacle().isPresent()) {
+            disk.release();
+        } else {
+            disk.keep();
+        }
+        node.admission().majorityHas(majoritysRoom());
+        Optional<String> obstacle = disk.obstacle();
+        if (obstacle.isPresent() != wasFull) {
+            wasFull = obstacle.isPresent();
+            obstacle.ifPresentOrElse(
+                    why -> logger.warn("appends are refused: {}", why),
+                    () -> logger.info("the disk has room for appends again"));
+        }
+        if (wasFull) {
+            handOver();
+        }
+    }
+
+    // This node is one of the majority, and checks its own disk with each append.
+    private long majoritysRoom() {
+        List<Long> rooms =
+                others().stream()
+                        .flatMap(name -> room(name).stream().boxed())
+                        .sorted(Comparator.reverseOrder())
+                        .toList();
+        int needed = node.reports().nodes().size() / 2;
+        return needed == 0 || rooms.size() < needed
+                ? DiskSpace.PLENTY_BYTES
+                : rooms.get(needed - 1);
+    }
+
+    private List<String> others() {
+        return node.reports().nodes().stream()
+                .map(ClusterNode::name)
+                .filter(name -> !name.equals(node.name()))
+                .toList();
+    }
+
+    private OptionalLong room(String name) {
+        return node.reports().of(name).stream()
+                .mapToLong(
+                        said -> said.hasRoomBytes() ? said.getRoomBytes() : DiskSpace.PLENTY_BYTES)
+                .findAny();
+    }
+
+    private void handOver() {
+        Consensus<?> cluster = node.editor().cluster();
+        if (cluster.leadership().isSelf()) {
+            others().stream()
+                    .filter(name -> room(name).orElse(0) >= DiskSpace.LEAST_BYTES)
+                    .max(Comparator.comparingLong(name -> room(name).orElse(0)))
+                    .ifPresent(name -> {
+                        var _ = cluster.transferLeadership(name); // the next look tries again
+                    });
+        }
+        node.catalogue()
+                .state()
+                .getLogsMap()
+                .values()
+                .forEach(log ->
+                        routes.reconciler()
+                                .open(log)
+                                .ifPresent(copy -> {
+                                    var _ = copy.controller().handOver(log);
+                                }));
+    }
+}

@@ -1,0 +1,278 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.Deadline;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.Leadership;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
+/// Looks after the Raft group of an open copy. As its leader it makes the voters match the
+/// catalogue; as a follower it stands for election when the leader's node is down. The reconciler's
+/// thread calls [#look], and each step runs on a thread of its own, one at a time.
+final class GroupController {
+
+    private static final Logger logger = LoggerFactory.getLogger(GroupController.class);
+    private static final Duration CHANGE = Duration.ofSeconds(30);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration STEADY =
+            Duration.ofSeconds(5); // before a node gets leadership back
+    private static final int MAX_LAG = 16; // entries, of a node that is to lead
+
+    private final ReplicaContext node;
+    private final NodeStatuses reports;
+    private final Consensus<?> raft;
+    private final ElectionTurns turns; // for the reconciler's thread
+    private final CatchUp catchUp;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+    private volatile Deadline pause = Deadline.after(Duration.ZERO); // written by the step's thread
+    private volatile boolean isOrphaned = true; // written by the reconciler's thread, as that below
+    private Deadline steady =
+            Deadline.after(STEADY); // the node that should lead has been fit till then
+
+    GroupController(ReplicaContext node, Consensus<?> raft) {
+        this.node = node;
+        this.reports = node.reports();
+        this.raft = raft;
+        this.turns = new ElectionTurns(JRaftGroups.term(raft));
+        this.catchUp =
+                new CatchUp(
+                        raft::barrier,
+                        raft.commands().orElseThrow()::committedOffset,
+                        System::nanoTime);
+    }
+
+    /// Whether this copy keeps up with its leader.
+    CatchUp catchUp() {
+        return catchUp;
+    }
+
+    /// Whether this copy knows of no leader that is alive.
+    boolean isOrphaned() {
+        return isOrphaned;
+    }
+
+    /// Begins the step that is due for `log`, if there is one.
+    void look(LogState log) {
+        Leadership now = raft.leadership();
+        isOrphaned =
+                !now.isSelf()
+                        && now.leader().filter(leader -> mayLead(log, leader, now.term())).isEmpty()
+                        && !isLedByAnother(log, now.term());
+        if (!now.isSelf() || !reports.isFit(log, log.getCopies(0).getNode())) {
+            steady = Deadline.after(STEADY);
+        }
+        catchUp.look(
+                () -> !isOrphaned && now.leader().isPresent() && raft.hasVote(node.config().self()),
+                reports.leadersEnd(log, now.term()));
+        long term = JRaftGroups.term(raft); // above that of the last leader during an election
+        turns.see(term, System.nanoTime());
+        if (isItsTurn(log, term)) {
+            begin(log, () -> JRaftGroups.standForElection(raft, term));
+        } else if (now.isSelf() && pause.hasPassed() && !isBusy.get()) {
+            if (voterChange(log).isPresent()) {
+                begin(log, () -> changeVoters(log));
+            } else if (steady.hasPassed()) {
+                steady = Deadline.after(STEADY);
+                successors(log).stream()
+                        .filter(log.getCopies(0).getNode()::equals)
+                        .findAny()
+                        .ifPresent(best -> begin(log, () -> await(raft.transferLeadership(best))));
+            }
+        }
+    }
+
+    // A report of an earlier term is older than the election.
+    private boolean mayLead(LogState log, ClusterNode leader, long term) {
+        return reports.open(log, leader.name())
+                .filter(copy -> copy.getLeads() || copy.getTerm() < term)
+                .isPresent();
+    }
+
+    // A copy that has just been opened learns that from a report, before the leader has reached it.
+    private boolean isLedByAnother(LogState log, long term) {
+        return reports.leader(log)
+                .filter(leader -> !leader.name().equals(node.name()) && leader.term() >= term)
+                .isPresent();
+    }
+
+    private boolean isItsTurn(LogState log, long term) {
+        List<String> voters =
+                log.getCopiesList().stream()
+                        .filter(Assignments::votes)
+                        .map(CopyState::getNode)
+                        .toList();
+        List<String> orphans =
+                voters.stream()
+                        .filter(name ->
+                                name.equals(node.name())
+                                        ? isOrphaned
+                                        : reports.open(log, name)
+                                                .filter(CopyReport::getIsOrphaned)
+                                                .isPresent())
+                        .toList();
+        if (!orphans.contains(node.name()) || orphans.size() * 2 <= voters.size()) {
+            turns.disagree();
+            return false;
+        }
+        // In a new log, a copy that is still being opened keeps its turn. If another one took it,
+        // the log would change its leader again a few seconds later.
+        List<String> inLine =
+                voters.stream()
+                        .filter(name ->
+                                orphans.contains(name)
+                                        || (term == 0 && reports.of(name).isPresent()))
+                        .toList();
+        return turns.takeTurn(inLine.indexOf(node.name()), System.nanoTime());
+    }
+
+    // The catalogue may be behind that of the last leader.
+    private void changeVoters(LogState seen) {
+        var _ = node.editor().current(Deadline.never());
+        node.catalogue()
+                .current(seen)
+                .filter(log -> log.getGeneration() == seen.getGeneration())
+                .flatMap(this::voterChange)
+                .ifPresent(Runnable::run);
+    }
+
+    private Optional<Runnable> voterChange(LogState log) {
+        List<ClusterNode> voters = raft.nodes();
+        List<CopyState> staying =
+                log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).toList();
+        Optional<CopyState> withdrawn =
+                log.getCopiesList().stream().filter(Assignments::isWithdrawn).findAny();
+        if (withdrawn.isPresent()) {
+            return Optional.of(() -> remove(log, withdrawn.get().getNode()));
+        }
+        for (CopyState copy : staying) {
+            Optional<ClusterNode> place = reports.node(copy.getNode());
+            if (copy.getPhase() == Phase.PHASE_FENCED
+                    && copy.getTicket() != 0
+                    && place.isPresent()) {
+                return Optional.of(() -> admit(log, copy, place.get()));
+            }
+        }
+        for (CopyState copy : staying) {
+            Optional<ClusterNode> place = reports.node(copy.getNode());
+            boolean lacksVote =
+                    copy.getPhase() == Phase.PHASE_JOINING
+                            || (Assignments.votes(copy)
+                                    && !votesOf(copy.getNode(), voters)
+                                            .equals(place.stream().toList()));
+            if (lacksVote && place.isPresent() && reports.isFit(log, copy.getNode())) {
+                return Optional.of(() -> add(log, copy, place.get()));
+            }
+        }
+        return staying.stream().allMatch(Assignments::votes)
+                ? log.getCopiesList().stream()
+                        .filter(CopyState::getIsLeaving)
+                        .map(CopyState::getNode)
+                        .filter(reports.replicas(log)::hasMajorityAfterRemoving)
+                        .min(Comparator.comparing(name -> reports.open(log, name).isPresent()))
+                        .map(name -> () -> remove(log, name))
+                : Optional.empty();
+    }
+
+    // A node that has moved has two until its former address is removed.
+    private static List<ClusterNode> votesOf(String name, List<ClusterNode> voters) {
+        return voters.stream().filter(voter -> voter.name().equals(name)).toList();
+    }
+
+    // As in chapter 8's Rejoin: a deposed leader may not know of a vote, and the removal of a node
+    // without one fails while another change is pending. Raft counts votes by address, so a lost
+    // node whose address the copy has taken over must lose its vote, too.
+    private void admit(LogState log, CopyState copy, ClusterNode place) {
+        await(raft.barrier());
+        await(raft.removeVoter(copy.getNode()));
+        Optional<ClusterNode> other =
+                raft.nodes().stream()
+                        .filter(voter ->
+                                voter.name().equals(place.name())
+                                        || voter.raftAddress().equals(place.raftAddress()))
+                        .findAny();
+        if (other.isPresent()) {
+            await(raft.removeVoter(other.get().name())); // and the next step looks again
+            return;
+        }
+        node.editor().edit(log, now -> Assignments.advanced(now, copy, Phase.PHASE_JOINING));
+    }
+
+    private void add(LogState log, CopyState copy, ClusterNode place) {
+        await(raft.addVoter(place));
+        node.editor().edit(log, now -> Assignments.advanced(now, copy, Phase.PHASE_VOTER));
+        logger.info("{} votes in log '{}'", place.name(), log.getName());
+    }
+
+    private void remove(LogState log, String leaving) {
+        if (leaving.equals(node.name())) {
+            String successor =
+                    successors(log).stream()
+                            .findFirst()
+                            .orElseThrow(() -> new IllegalStateException("no copy can lead"));
+            await(raft.transferLeadership(successor));
+            return;
+        }
+        await(raft.removeVoter(leaving));
+        node.editor().edit(log, now -> Assignments.without(now, leaving));
+        logger.info("{} has no copy of log '{}' any more", leaving, log.getName());
+    }
+
+    // Appends wait during a transfer, so a successor must be able to take over at once.
+    private List<String> successors(LogState log) {
+        List<String> others =
+                log.getCopiesList().stream()
+                        .filter(copy -> Assignments.votes(copy) && !copy.getIsLeaving())
+                        .map(CopyState::getNode)
+                        .filter(name -> !name.equals(node.name()) && reports.isFit(log, name))
+                        .toList();
+        return others.stream()
+                .filter(name -> raft.stats().lag().getOrDefault(name, Long.MAX_VALUE) <= MAX_LAG)
+                .toList();
+    }
+
+    /// Lets another copy lead, if this one does and another can.
+    CompletableFuture<Void> handOver(LogState log) {
+        return (raft.leadership().isSelf() ? successors(log) : List.<String>of())
+                .stream()
+                        .findFirst()
+                        .map(raft::transferLeadership)
+                        .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private static void await(CompletableFuture<Void> change) {
+        Deadline.after(CHANGE).await(change);
+    }
+
+    private void begin(LogState log, Runnable step) {
+        if (isBusy.compareAndSet(false, true)) {
+            Thread.ofPlatform().daemon().name("log-controller").start(() -> run(log, step));
+        }
+    }
+
+    private void run(LogState log, Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException failure) {
+            pause = Deadline.after(AFTER_FAILURE);
+            logger.info(
+                    "log '{}' is not changed yet, trying again: {}",
+                    log.getName(),
+                    failure.getMessage());
+        } finally {
+            isBusy.set(false);
+            node.wakeUp().run();
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.storage.DurableFiles;
+
+/// The thread that looks at all copies of this node, twice a second and after each event. Without
+/// named logs and Kafka's port it only waits. For many threads.
+final class Reconciler {
+
+    private static final Logger logger = LoggerFactory.getLogger(Reconciler.class);
+    private static final Duration PERIOD = Duration.ofMillis(500);
+    private static final Duration EAGER_PERIOD = Duration.ofMillis(50); // while things change
+    private static final Duration EAGER = Duration.ofSeconds(1);
+    private static final Duration HAND_OVER = Duration.ofSeconds(2);
+    private static final Duration CLOSE = Duration.ofSeconds(5);
+
+    private final ReplicaContext node;
+    private final Semaphore events;
+    private final Map<Long, ReplicaLifecycle> copies = new ConcurrentHashMap<>(); // by the log's id
+    private final Reassignments reassignments;
+    private volatile boolean isCurrent; // only ever becomes true
+    private volatile boolean isStopping; // the same
+    private Optional<CatalogueState> swept = Optional.empty(); // by its thread, as those below
+    private Deadline eager = Deadline.after(EAGER);
+    private long polledNanos = System.nanoTime() - PERIOD.toNanos();
+    private long orphans;
+
+    /// @param events has a permit for each
+    Reconciler(ReplicaContext node, Semaphore events) {
+        this.node = node;
+        this.events = events;
+        this.reassignments = new Reassignments(node);
+    }
+
+    /// The work of the thread.
+    void run() throws InterruptedException {
+        while (true) {
+            while (isCurrent && isIdle()) {
+                events.acquire();
+            }
+            try {
+                look();
+            } catch (IOException | RuntimeException failure) {
+                logger.debug("the copies could not be looked at", failure);
+            }
+            if (events.tryAcquire(period().toNanos(), TimeUnit.NANOSECONDS)) {
+                events.drainPermits();
+                eager = Deadline.after(EAGER);
+            }
+        }
+    }
+
+    private boolean isIdle() {
+        return !node.catalogue().isInUse() && "".equals(node.kafkaAddress().get());
+    }
+
+    private Duration period() {
+        return eager.hasPassed() ? PERIOD : EAGER_PERIOD;
+    }
+
+    private void look() throws IOException {
+        if (!isIdle() && System.nanoTime() - polledNanos >= period().toNanos() * 9 / 10) {
+            polledNanos = System.nanoTime();
+            node.reports().poll();
+        }
+        // After a start the node applies old commands again. By those it would delete files.
+        if (!isCurrent) {
+            var _ = node.editor().current(Deadline.after(Duration.ofSeconds(2)));
+            if (!isIdle()) {
+                node.reports().poll(); // the list of nodes is current, too
+            }
+            isCurrent = true;
+        }
+        CatalogueState all = node.catalogue().state();
+        copies.values().removeIf(ReplicaLifecycle::isDeleted);
+        all.getLogsMap().values().stream()
+                .filter(log -> Assignments.on(log, node.name()).isPresent())
+                .forEach(log -> keep(log.getId()));
+        copies.values().forEach(ReplicaLifecycle::look);
+        noteOrphans();
+        reassignments.look(all);
+        sweep(all);
+    }
+
+    private void keep(long id) {
+        copies.computeIfAbsent(id, _ -> new ReplicaLifecycle(node, id));
+    }
+
+    private void noteOrphans() {
+        long before = orphans;
+        orphans =
+                copies.values().stream()
+                        .flatMap(copy -> copy.open().stream())
+                        .filter(open -> open.controller().isOrphaned())
+                        .count();
+        if (orphans > before) {
+            eager = Deadline.after(EAGER.multipliedBy(3));
+        }
+    }
+
+    // Finds the files of logs that were deleted or moved while this node was down.
+    private void sweep(CatalogueState all) throws IOException {
+        if (swept.filter(before -> before.getLogsMap().keySet().equals(all.getLogsMap().keySet()))
+                        .isPresent()
+                || !node.catalogue().isInUse()) {
+            return;
+        }
+        DurableFiles.createDirectories(ReplicaFiles.root(node.data()));
+        ReplicaFiles.ids(node.data()).stream()
+                .filter(id -> Assignments.origin(id) == all.getOrigin())
+                .forEach(this::keep);
+        swept = Optional.of(all);
+    }
+
+    /// This node's copy of `log`, if it is open.
+    Optional<Replica> open(LogState log) {
+        return Optional.ofNullable(copies.get(log.getId()))
+                .flatMap(ReplicaLifecycle::open)
+                .filter(copy -> copy.group().equals(Assignments.group(log)));
+    }
+
+    /// Whether the node's catalogue has been current at some time since the node's start.
+    boolean isCurrent() {
+        return isCurrent;
+    }
+
+    NodeReport report(boolean isDetailed) {
+        NodeReport.Builder report =
+                NodeReport.newBuilder()
+                        .setRoomBytes(node.disk().room())
+                        .setMaxCopies(node.maxCopies())
+                        .setIsStopping(isStopping)
+                        .setPlacement(node.catalogue().state().getPlacement())
+                        .setKafkaAddr(node.kafkaAddress().get());
+        for (LogState log : node.catalogue().state().getLogsMap().values()) {
+            ReplicaLifecycle copy = copies.get(log.getId());
+            if (copy != null) {
+                report.putCopies(
+                        copy.open().map(Replica::group).orElse(Assignments.group(log)),
+                        copy.report(isDetailed));
+            }
+        }
+        return report.build();
+    }
+
+    /// Lets other nodes lead all logs, and takes no leadership back. Then it gives up replicas, as
+    /// [Reassignments#leave] says.
+    void handOver(boolean isForGood) {
+        isStopping = true;
+        List<CompletableFuture<Void>> transfers = new ArrayList<>();
+        for (LogState log : node.catalogue().state().getLogsMap().values()) {
+            open(log).ifPresent(copy -> transfers.add(copy.controller().handOver(log)));
+        }
+        try {
+            Deadline.after(HAND_OVER)
+                    .await(CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new)));
+        } catch (CommitLogException failure) {
+            logger.warn("not all logs have another leader yet: {}", failure.getMessage());
+        }
+        if (isCurrent) {
+            reassignments.leave(isForGood);
+        }
+    }
+
+    /// Closes all copies side by side, after the thread has ended. It leaves one that hangs behind.
+    void close() {
+        Deadline deadline = Deadline.after(CLOSE);
+        List<Thread> closing = copies.values().stream().flatMap(ReplicaLifecycle::close).toList();
+        try {
+            for (Thread thread : closing) {
+                var _ = thread.join(Duration.ofNanos(deadline.remainingNanos()));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

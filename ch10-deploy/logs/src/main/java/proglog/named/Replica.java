@@ -1,0 +1,217 @@
+package proglog.named;
+
+import io.grpc.BindableService;
+import io.grpc.ServerMethodDefinition;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import proglog.CommitLog;
+import proglog.CommitLogException;
+import proglog.OffsetRange;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Leadership;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.ReplicatedLog;
+import proglog.consensus.ReplicatedLogConfig;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.grpc.LogService;
+import proglog.grpc.Parts;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.storage.SegmentInfo;
+
+/// A copy that takes part in its Raft group, with what it serves to clients. For many threads.
+final class Replica implements AutoCloseable {
+
+    private final ReplicaContext node;
+    private final Consensus<?> raft;
+    private final LogState opened;
+    private final long ticket;
+    private final ReplicatedLog log;
+    private final Partition partition;
+    private final GroupStore groups;
+    private final GroupController controller;
+    private final Parts parts;
+    private final Map<Values, Map<String, ServerMethodDefinition<?, ?>>> methods = new HashMap<>();
+    private LogState configured; // whose retention the engine has; by the reconciler's thread
+
+    /// What the values of a call are.
+    enum Values {
+        PLAIN,
+        ENVELOPES;
+
+        /// The group on which a copy of `log` serves such calls to other nodes.
+        String group(LogState log) {
+            return Assignments.group(log) + (this == PLAIN ? "-values" : "-envelopes");
+        }
+    }
+
+    private Replica(
+            ReplicaContext node,
+            LogState opened,
+            long ticket,
+            Partition partition,
+            GroupStore groups,
+            Consensus<?> raft,
+            Parts parts) {
+        this.node = node;
+        this.raft = raft;
+        this.configured = opened;
+        this.opened = opened;
+        this.ticket = ticket;
+        this.log = partition.log();
+        this.partition = partition;
+        this.groups = groups;
+        this.controller = new GroupController(node, raft);
+        this.parts = parts;
+    }
+
+    static Replica open(ReplicaContext node, LogState state, CopyState copy) throws IOException {
+        Parts parts = new Parts();
+        try {
+            ConsensusConfig config = node.config(state, copy);
+            PeerNetwork group =
+                    parts.add(node.network().group(Assignments.group(state)), PeerNetwork::close);
+            AppendCondition engine = new AppendCondition(node.engines().engine(config, group));
+            ReplicaState partition = new ReplicaState(state);
+            GroupStore.State groups = new GroupStore.State(); // empty, but in one log
+            ReplicatedLog log =
+                    parts.add(
+                            ReplicatedLog.join(
+                                    node.admission()
+                                            .ofNamedLog(
+                                                    ForwardingEngine.with(
+                                                            groups, partition.around(engine))),
+                                    group,
+                                    ReplicatedLogConfig.of(config.self(), config.directory())
+                                            .withTelemetry(node.telemetry())),
+                            ReplicatedLog::close);
+            parts.add(group, PeerNetwork::close); // before the log, so that no new call reaches it
+            group.serve(node.backups().serve(log.consensus(), config.directory()));
+            parts.add(
+                    log.consensus().listen(_ -> node.wakeUp().run()),
+                    Consensus.Registration::close);
+            parts.add(log.consensus().listen(_ -> partition.wake()), Consensus.Registration::close);
+            log.consensus().commands().orElseThrow().onStored(_ -> partition.wake());
+            Replica opened =
+                    new Replica(
+                            node,
+                            state,
+                            copy.getTicket(),
+                            new Partition(log, partition, node.telemetry()),
+                            new GroupStore(log.consensus(), groups),
+                            engine.started(),
+                            parts);
+            for (Values values : Values.values()) {
+                opened.serve(
+                        values,
+                        new PositionsService(log, () -> node.groupPositions().apply(state)),
+                        parts.add(node.network().group(values.group(state)), PeerNetwork::close));
+            }
+            return opened;
+        } catch (IOException | RuntimeException failure) {
+            parts.close();
+            throw failure;
+        }
+    }
+
+    private void serve(Values values, PositionsService positions, PeerNetwork group) {
+        CommitLog records = log.forClients(new EnvelopedLog(partition.metered(), values));
+        Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
+        for (BindableService service :
+                List.of(
+                        new ReplicaService(partition, values),
+                        new LogService(records),
+                        positions)) {
+            group.serve(service);
+            service.bindService()
+                    .getMethods()
+                    .forEach(method ->
+                            byName.put(method.getMethodDescriptor().getFullMethodName(), method));
+        }
+        methods.put(values, byName);
+    }
+
+    /// What serves the method with this full name.
+    ServerMethodDefinition<?, ?> method(String name, Values values) {
+        return Objects.requireNonNull(methods.getOrDefault(values, Map.of()).get(name));
+    }
+
+    /// Whether it may stay open, now that the catalogue says `now`.
+    boolean matches(LogState now) {
+        return now.getGeneration() == opened.getGeneration()
+                && Assignments.on(now, node.name())
+                        .filter(copy -> copy.getTicket() == ticket)
+                        .isPresent()
+                && failure().isEmpty();
+    }
+
+    /// Applies the retention of `now`, which it [#matches], while it runs. For the reconciler's
+    /// thread.
+    void configure(LogState now) {
+        if (now.getRetainBytes() != configured.getRetainBytes()
+                || now.getRetainMillis() != configured.getRetainMillis()) {
+            JRaftGroups.changeRetention(raft, node.config(now));
+            configured = now;
+        }
+    }
+
+    /// Why it takes part no more.
+    Optional<String> failure() {
+        return Optional.ofNullable(log.consensus().failure().getNow(null));
+    }
+
+    String group() {
+        return Assignments.group(opened);
+    }
+
+    ReplicatedLog log() {
+        return log;
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    GroupStore groups() {
+        return groups;
+    }
+
+    GroupController controller() {
+        return controller;
+    }
+
+    CopyReport report(boolean isDetailed) {
+        Leadership now = log.consensus().leadership();
+        CopyReport.Builder report =
+                CopyReport.newBuilder()
+                        .setIsOpen(true)
+                        .setTerm(now.term())
+                        .setLeads(now.isSelf())
+                        .setNext(log.consensus().commands().orElseThrow().nextOffset())
+                        .setIsOrphaned(controller.isOrphaned())
+                        .setIsBehind(!controller.catchUp().isInSync())
+                        .setProblem(log.consensus().obstacle().orElse(""));
+        try {
+            if (isDetailed) {
+                OffsetRange offsets = log.offsets();
+                report.setFirst(offsets.first())
+                        .setNext(offsets.next())
+                        .setBytes(log.segments().stream().mapToLong(SegmentInfo::bytes).sum());
+            }
+        } catch (CommitLogException _) {
+            report.setProblem("its files cannot be read");
+        }
+        return report.build();
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,290 @@
+package proglog.named;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import proglog.Deadline;
+import proglog.OutcomeUnknownException;
+import proglog.grpc.LogService;
+import proglog.logs.v1.ConfigureLogRequest;
+import proglog.logs.v1.CreateLogRequest;
+import proglog.logs.v1.DeleteLogRequest;
+import proglog.logs.v1.DeleteLogResponse;
+import proglog.logs.v1.DeletePositionRequest;
+import proglog.logs.v1.DeletePositionResponse;
+import proglog.logs.v1.DescribeLogRequest;
+import proglog.logs.v1.ListLogsRequest;
+import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.LogsGrpc;
+import proglog.logs.v1.MoveLogRequest;
+import proglog.logs.v1.RecoverLogRequest;
+import proglog.logs.v1.ResetGroupRequest;
+import proglog.logs.v1.ResetGroupResponse;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.GroupReset;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodesGrpc;
+import proglog.named.v1.PositionChange;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.security.Subject;
+import proglog.v1.GetServersRequest;
+import proglog.v1.GetServersResponse;
+
+/// Answers one call of `logs.v1.Logs` that reads or changes the catalogue.
+final class Administration extends LogsGrpc.LogsImplBase {
+
+    private final Routes routes;
+    private final ReplicaContext node;
+    private final TopicChanges changes;
+    private final Authorizer rules;
+    private final DefaultLogService defaultLog;
+    private final Calls call;
+
+    Administration(Routes routes, Authorizer rules, DefaultLogService defaultLog, Calls call) {
+        this.routes = routes;
+        this.node = routes.node();
+        this.changes = new TopicChanges(routes);
+        this.rules = rules;
+        this.defaultLog = defaultLog;
+        this.call = call;
+    }
+
+    @Override
+    public void createLog(CreateLogRequest request, StreamObserver<LogInfo> answers) {
+        Calls.answer(
+                answers,
+                () -> create(request, LogService.deadline().atMost(CatalogueEditor.PATIENCE)));
+    }
+
+    private LogInfo create(CreateLogRequest request, Deadline deadline) {
+        call.requireName();
+        if (call.name().equals(LogNames.GROUPS)) {
+            throw new IllegalArgumentException(
+                    "'%s' is internal, and the first consumer group creates it; choose another name"
+                            .formatted(call.name()));
+        }
+        int partition = LogNames.partition(call.name());
+        long end = partition + Math.max(1, Integer.toUnsignedLong(request.getPartitions()));
+        if (end > LogNames.MAX_PARTITIONS) {
+            throw new IllegalArgumentException(
+                    "a log has at most %s partitions: ask for fewer"
+                            .formatted(LogNames.MAX_PARTITIONS));
+        }
+        List<LogState> log =
+                changes.create(
+                        LogNames.topic(call.name()),
+                        partition,
+                        (int) end,
+                        request.getRequestId() == 0
+                                ? TopicChanges.newRequestId()
+                                : request.getRequestId(),
+                        request.getRetention(),
+                        deadline);
+        if (!changes.awaitLeaders(log, deadline)) {
+            throw new OutcomeUnknownException(
+                    "the log '%s' is created, but has no leader yet".formatted(call.name()));
+        }
+        return described(log.getFirst());
+    }
+
+    private LogState called() {
+        return call.require(node.editor().current(LogService.deadline()).getLogsMap());
+    }
+
+    @Override
+    public void configureLog(ConfigureLogRequest request, StreamObserver<LogInfo> answers) {
+        GroupsGuard.checkConfigure(call.name(), request.getRetention());
+        Calls.answer(
+                answers,
+                () ->
+                        described(
+                                changes.configure(
+                                                called(),
+                                                request.getRetention(),
+                                                LogService.deadline())
+                                        .getFirst()));
+    }
+
+    @Override
+    public void moveLog(MoveLogRequest request, StreamObserver<LogInfo> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    var _ = node.reports().askAll(); // the target may have joined a moment ago
+                    return change((all, log) ->
+                            node.placement(all).moved(log, request.getFrom(), request.getTo()));
+                });
+    }
+
+    @Override
+    public void recoverLog(RecoverLogRequest request, StreamObserver<LogInfo> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    var _ = node.reports().askAll();
+                    return change((_, log) -> recovered(log));
+                });
+    }
+
+    private LogState recovered(LogState log) {
+        if (log.getCopiesCount() == 1
+                && log.getGeneration() > 0
+                && log.getCopies(0).getPhase()
+                        != CopyState.Phase.PHASE_FENCED) { // the call is repeated
+            return log;
+        }
+        List<String> left =
+                log.getCopiesList().stream()
+                        .filter(Assignments::votes)
+                        .map(CopyState::getNode)
+                        .filter(name -> node.reports().open(log, name).isPresent())
+                        .toList();
+        if (left.size() != 1 || routes.leader(log).isPresent()) {
+            throw Placement.refusal(
+                    "%s copies of '%s' are up; only a log with one copy and no leader can be recovered"
+                            .formatted(left.size(), log.getName()));
+        }
+        return Catalogue.seeded(log, left.getFirst());
+    }
+
+    private LogInfo change(BiFunction<CatalogueState, LogState, LogState> change) {
+        return described(
+                node.editor()
+                        .edit(
+                                call.name(),
+                                all ->
+                                        Optional.of(
+                                                change.apply(all, call.require(all.getLogsMap()))),
+                                LogService.deadline())
+                        .orElseThrow());
+    }
+
+    @Override
+    public void deleteLog(DeleteLogRequest request, StreamObserver<DeleteLogResponse> answers) {
+        GroupsGuard.checkDelete(call.name(), request);
+        Calls.answer(
+                answers,
+                () -> {
+                    changes.delete(called(), LogService.deadline());
+                    return DeleteLogResponse.getDefaultInstance();
+                });
+    }
+
+    @Override
+    public void describeLog(DescribeLogRequest request, StreamObserver<LogInfo> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    Routes.Known known = known(!request.getRefusesStale());
+                    if (known.isStale() && call.find(known.logs()).isEmpty()) {
+                        return described(called()); // only a current catalogue can deny a log
+                    }
+                    return described(call.require(known.logs())).toBuilder()
+                            .setIsStale(known.isStale())
+                            .build();
+                });
+    }
+
+    private Routes.Known known(boolean acceptsStale) {
+        Deadline deadline = LogService.deadline();
+        return acceptsStale ? routes.latest(deadline) : routes.current(deadline);
+    }
+
+    private LogInfo described(LogState log) {
+        return Descriptions.ask(node.reports()).of(log);
+    }
+
+    @Override
+    public void listLogs(ListLogsRequest request, StreamObserver<ListLogsResponse> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    Routes.Known known = known(request.getAcceptsStale());
+                    Map<String, LogState> all = known.logs();
+                    Subject caller = Subject.current().orElseThrow();
+                    List<LogInfo> shown =
+                            Descriptions.ask(node.reports()).of(all.values()).stream()
+                                    .filter(log ->
+                                            LogsService.ANY.stream()
+                                                    .anyMatch(action ->
+                                                            rules.permits(
+                                                                    caller,
+                                                                    LogNames.object(log.getName()),
+                                                                    action)))
+                                    .toList();
+                    return ListLogsResponse.newBuilder()
+                            .addAllLogs(shown)
+                            .setHidden(all.size() - shown.size())
+                            .setIsStale(known.isStale())
+                            .build();
+                });
+    }
+
+    @Override
+    public void getServers(GetServersRequest request, StreamObserver<GetServersResponse> answers) {
+        Calls.answer(answers, () -> routes.places(routes.log(call, LogService.deadline())));
+    }
+
+    @Override
+    public void resetGroup(ResetGroupRequest request, StreamObserver<ResetGroupResponse> answers) {
+        Calls.answer(answers, () -> reset(request));
+    }
+
+    private ResetGroupResponse reset(ResetGroupRequest request) {
+        Subject caller = Subject.current().orElseThrow();
+        String object = Authorizer.GROUPS + request.getGroup();
+        if (!rules.permits(caller, object, Action.CONSUME)) {
+            throw Status.PERMISSION_DENIED
+                    .withDescription("%s is not permitted to consume %s".formatted(caller, object))
+                    .asRuntimeException();
+        }
+        if (request.getOffset() < 0) {
+            throw new IllegalArgumentException("an offset is below 2^63");
+        }
+        LogState log = called();
+        LogState groups =
+                node.catalogue()
+                        .find(LogNames.GROUPS)
+                        .orElseThrow(() -> Placement.refusal("the cluster has no consumer groups"));
+        try {
+            var _ =
+                    NodesGrpc.newBlockingStub(routes.to(groups, NodesService.GROUP))
+                            .withDeadlineAfter(CatalogueEditor.PATIENCE)
+                            .resetGroup(
+                                    GroupReset.newBuilder()
+                                            .setGroup(request.getGroup())
+                                            .setLog(log)
+                                            .setOffset(request.getOffset())
+                                            .build());
+        } catch (StatusRuntimeException failure) {
+            throw failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    ? Placement.refusal(
+                            "the coordinator of the groups is of an earlier version: upgrade it, or"
+                                    + " use kafka-consumer-groups")
+                    : failure;
+        }
+        return ResetGroupResponse.getDefaultInstance();
+    }
+
+    // In the default log.
+    @Override
+    public void deletePosition(
+            DeletePositionRequest request, StreamObserver<DeletePositionResponse> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    changes.requireAllUpgraded();
+                    defaultLog.change(
+                            PositionChange.newBuilder().setName(request.getName()).build(),
+                            LogService.deadline());
+                    return DeletePositionResponse.getDefaultInstance();
+                });
+    }
+}

@@ -1,0 +1,71 @@
+package proglog.named;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
+/// Reads and changes what the catalogue says about the copies of a log.
+final class Assignments {
+
+    private Assignments() {}
+
+    /// The name of the Raft group of `log`.
+    static String group(LogState log) {
+        return "log-%s-%s".formatted(Long.toHexString(log.getId()), log.getGeneration());
+    }
+
+    /// Which cluster has created the log `id`.
+    static int origin(long id) {
+        return (int) (id >>> Integer.SIZE);
+    }
+
+    static Optional<CopyState> on(LogState log, String node) {
+        return log.getCopiesList().stream().filter(copy -> copy.getNode().equals(node)).findAny();
+    }
+
+    /// Whether the copy has all that a voter should have, unless it lags.
+    static boolean votes(CopyState copy) {
+        return copy.getPhase() == Phase.PHASE_FOUNDER || copy.getPhase() == Phase.PHASE_VOTER;
+    }
+
+    /// Whether the copy leaves before it has got its vote: its move was taken back.
+    static boolean isWithdrawn(CopyState copy) {
+        return copy.getIsLeaving() && !votes(copy);
+    }
+
+    /// `log` with `change` applied to its copy on `node`.
+    static LogState with(LogState log, String node, Consumer<CopyState.Builder> change) {
+        LogState.Builder changed = log.toBuilder();
+        changed.getCopiesBuilderList().stream()
+                .filter(copy -> copy.getNode().equals(node))
+                .forEach(change);
+        return changed.build();
+    }
+
+    /// `log` in which `seen` has moved on to `phase`, unless that copy has changed meanwhile.
+    static LogState advanced(LogState log, CopyState seen, Phase phase) {
+        return with(
+                log,
+                seen.getNode(),
+                copy -> {
+                    if (copy.getTicket() == seen.getTicket()
+                            && copy.getPhase() == seen.getPhase()) {
+                        copy.setPhase(phase);
+                    }
+                });
+    }
+
+    /// `log` without the copy on `node`, if that leaves.
+    static LogState without(LogState log, String node) {
+        return log.toBuilder()
+                .clearCopies()
+                .addAllCopies(
+                        log.getCopiesList().stream()
+                                .filter(copy ->
+                                        !copy.getNode().equals(node) || !copy.getIsLeaving())
+                                .toList())
+                .build();
+    }
+}

@@ -1,0 +1,184 @@
+package proglog.named;
+
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.Leadership;
+import proglog.consensus.PeerNetwork;
+import proglog.grpc.Failures;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.Change;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodesGrpc;
+import proglog.named.v1.ReadCatalogueRequest;
+
+/// Reads and changes the [Catalogue] from any node. For many threads.
+///
+/// @param cluster the consensus of the default log
+/// @param network the group on which nodes serve `named.v1.Nodes`
+record CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
+
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration CALL = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /// The catalogue with every change that was committed before this call.
+    CatalogueState current(Deadline deadline) {
+        Leadership now = cluster.leadership();
+        // A follower with a full disk may never apply what its leader has committed.
+        boolean isFromLeader =
+                !now.isSelf()
+                        && cluster.obstacle().isPresent()
+                        && now.leader().filter(leader -> read(leader, true, deadline)).isPresent();
+        return isFromLeader ? catalogue.state() : afterBarrier(deadline);
+    }
+
+    /// Takes over the catalogue of a node that reports a later change of topics. So a node learns
+    /// of a deletion or a lower retention even if its disk is full, or if it cannot reach the
+    /// leader.
+    void catchUp(NodeStatuses reports) {
+        for (ClusterNode node : reports.nodes()) {
+            long own = catalogue.state().getPlacement();
+            if (reports.of(node.name()).filter(said -> said.getPlacement() > own).isPresent()) {
+                var _ = read(node, false, Deadline.never());
+            }
+        }
+    }
+
+    // Returns whether the node has answered.
+    private boolean read(ClusterNode node, boolean isCurrent, Deadline deadline) {
+        try {
+            catalogue.learn(
+                    calls(node, deadline)
+                            .readCatalogue(
+                                    ReadCatalogueRequest.newBuilder()
+                                            .setIsCurrent(isCurrent)
+                                            .build()));
+            return true;
+        } catch (StatusRuntimeException _) {
+            return false;
+        }
+    }
+
+    private NodesGrpc.NodesBlockingStub calls(ClusterNode node, Deadline deadline) {
+        return NodesGrpc.newBlockingStub(network.channel(node.raftAddress()))
+                .withDeadlineAfter(deadline.atMost(CALL).remainingNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /// The same as [#current], by this node's own replica of the default log.
+    CatalogueState afterBarrier(Deadline deadline) {
+        try {
+            deadline.atMost(PATIENCE).await(cluster.barrier());
+            return catalogue.state();
+        } catch (OutcomeUnknownException _) {
+            throw new LogUnavailableException("no majority of the nodes says which logs there are");
+        }
+    }
+
+    /// Changes the log `name` until `wanted` leaves it as it is, and returns it then.
+    ///
+    /// @param wanted what the log should be in a catalogue; empty if there is none. It may throw
+    Optional<LogState> edit(
+            String name, Function<CatalogueState, Optional<LogState>> wanted, Deadline asked) {
+        UnaryOperator<CatalogueState> whole =
+                all ->
+                        wanted.apply(all)
+                                .map(log -> all.toBuilder().putLogs(name, log).build())
+                                .orElse(all);
+        return Optional.ofNullable(edit(name, whole, false, asked).getLogsMap().get(name));
+    }
+
+    /// The same for any partitions of `topic`. No other such change comes between the catalogue
+    /// that `wanted` sees and the one that it returns.
+    CatalogueState editTopic(String topic, UnaryOperator<CatalogueState> wanted, Deadline asked) {
+        return edit(topic, wanted, true, asked);
+    }
+
+    private CatalogueState edit(
+            String name, UnaryOperator<CatalogueState> wanted, boolean isOfTopic, Deadline asked) {
+        Deadline deadline = asked.atMost(PATIENCE);
+        boolean mayHaveChanged = false;
+        while (true) {
+            try {
+                CatalogueState all = current(deadline);
+                Change change = change(all, wanted.apply(all), isOfTopic);
+                if (!Catalogue.isAboutLogs(change)) {
+                    return all;
+                }
+                mayHaveChanged = true;
+                send(change, deadline);
+            } catch (CommitLogException failure) {
+                if (!deadline.pause(PAUSE)) {
+                    throw mayHaveChanged
+                            ? new OutcomeUnknownException(
+                                    "the change of '%s' was not confirmed".formatted(name))
+                            : failure;
+                }
+            }
+        }
+    }
+
+    /// Applies `change` to `log`, unless that is deleted or has begun anew.
+    void edit(LogState log, UnaryOperator<LogState> change) {
+        var _ =
+                edit(
+                        log.getName(),
+                        all ->
+                                Optional.ofNullable(all.getLogsMap().get(log.getName()))
+                                        .map(now ->
+                                                Assignments.group(now)
+                                                                .equals(Assignments.group(log))
+                                                        ? change.apply(now)
+                                                        : now),
+                        Deadline.never());
+    }
+
+    private static Change change(CatalogueState before, CatalogueState after, boolean isOfTopic) {
+        Change.Builder change = Change.newBuilder();
+        boolean addsCopy = false;
+        for (LogState log : after.getLogsMap().values()) {
+            LogState was = before.getLogsOrDefault(log.getName(), LogState.getDefaultInstance());
+            if (!log.equals(was)) {
+                change.addPut(log);
+                addsCopy |= log.getCopiesCount() > was.getCopiesCount();
+            }
+        }
+        before.getLogsMap().values().stream()
+                .filter(log -> !after.containsLogs(log.getName()))
+                .forEach(change::addDelete);
+        return (addsCopy || isOfTopic ? change.setPlacement(before.getPlacement()) : change)
+                .build();
+    }
+
+    private void send(Change change, Deadline deadline) {
+        Leadership now = cluster.leadership();
+        if (now.isSelf()) {
+            propose(change, deadline);
+            return;
+        }
+        ClusterNode leader =
+                now.leader().orElseThrow(() -> new LogUnavailableException("no node leads"));
+        try {
+            var _ = calls(leader, deadline).propose(change);
+        } catch (StatusRuntimeException failure) {
+            throw Failures.of(failure);
+        }
+    }
+
+    /// Replicates `change`, if this node leads.
+    void propose(Change change, Deadline deadline) {
+        var _ =
+                deadline.await(
+                        cluster.propose(cluster.leadership().term(), Catalogue.command(change)));
+    }
+}

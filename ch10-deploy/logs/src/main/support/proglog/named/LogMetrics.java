@@ -1,0 +1,207 @@
+package proglog.named;
+
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.LongCounter;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.List;
+import java.util.Map;
+import proglog.CommitLogException;
+import proglog.OffsetRange;
+import proglog.VisibleText;
+import proglog.consensus.ReplicatedLog;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.LogState;
+
+/// The metrics of named logs, and of the consumers of all logs, measured when they are read. They
+/// have names of their own, so that a sum over a series of the default log stays what it was. For
+/// many threads.
+final class LogMetrics {
+
+    private static final AttributeKey<String> LOG = AttributeKey.stringKey("proglog.log");
+    private static final AttributeKey<String> CONSUMER = AttributeKey.stringKey("proglog.consumer");
+    private static final String DEFAULT_LOG = "(default)";
+    private static final int MAX_CONSUMERS = 20; // of a log: those that lag most
+
+    private final Routes routes;
+    private final ReplicatedLog defaultLog;
+    private final ObservableLongMeasurement copies;
+    private final ObservableLongMeasurement limit;
+    private final ObservableLongMeasurement hasLeader;
+    private final ObservableLongMeasurement missing;
+    private final ObservableLongMeasurement leading;
+    private final ObservableLongMeasurement first;
+    private final ObservableLongMeasurement next;
+    private final ObservableLongMeasurement size;
+    private final ObservableLongMeasurement position;
+    private final ObservableLongMeasurement lag;
+    private final ObservableLongMeasurement term;
+    private final ObservableLongMeasurement behind;
+    private final Traffic.Shown traffic;
+
+    private LogMetrics(Meter meter, Routes routes, ReplicatedLog defaultLog) {
+        this.routes = routes;
+        this.defaultLog = defaultLog;
+        copies = gauge(meter, "logs.copies", "{copy}", "Copies of named logs on this node");
+        limit = gauge(meter, "logs.copies.limit", "{copy}", "The setting max-log-copies");
+        hasLeader = gauge(meter, "logs.has.leader", "{log}", "1 if this node knows of a leader");
+        missing =
+                gauge(
+                        meter,
+                        "logs.copies.missing",
+                        "{copy}",
+                        "Copies that are down, sick, lagging or without a vote");
+        leading = gauge(meter, "logs.leading", "{log}", "1 while this node leads the log");
+        first = gauge(meter, "logs.offset.first", "{offset}", "Lowest offset that can be read");
+        next = gauge(meter, "logs.offset.next", "{offset}", "Offset of the next record");
+        size = gauge(meter, "logs.store.size", "By", "Size of the segments on the disk");
+        position =
+                gauge(
+                        meter,
+                        "consumer.position",
+                        "{offset}",
+                        "The position that a consumer has saved");
+        lag = gauge(meter, "consumer.lag", "{record}", "Records after the position of a consumer");
+        term = gauge(meter, "logs.term", "{term}", "The latest term of the log on this node");
+        behind =
+                gauge(
+                        meter,
+                        "logs.lag",
+                        "{entry}",
+                        "How many entries the slowest replica is behind");
+        traffic = Traffic.Shown.in(meter);
+        damaged(meter).add(0);
+    }
+
+    private static LongCounter damaged(Meter meter) {
+        return meter.counterBuilder("proglog.logs.damaged")
+                .setUnit("{copy}")
+                .setDescription("Replicas whose files were set aside as damaged")
+                .build();
+    }
+
+    /// Counts that the replica of `log` on this node was damaged, and is being replaced.
+    static void countDamage(Meter meter, LogState log) {
+        damaged(meter).add(1, Attributes.of(LOG, log.getName()));
+    }
+
+    private static ObservableLongMeasurement gauge(
+            Meter meter, String name, String unit, String description) {
+        return meter.gaugeBuilder("proglog." + name)
+                .ofLongs()
+                .setUnit(unit)
+                .setDescription(description)
+                .buildObserver();
+    }
+
+    /// Adds the metrics to `meter`, until the result is closed.
+    static BatchCallback show(Meter meter, Routes routes, ReplicatedLog defaultLog) {
+        LogMetrics all = new LogMetrics(meter, routes, defaultLog);
+        return meter.batchCallback(
+                all::measure,
+                all.copies,
+                all.limit,
+                all.hasLeader,
+                all.missing,
+                all.leading,
+                all.first,
+                all.next,
+                all.size,
+                all.position,
+                all.lag,
+                all.term,
+                all.behind,
+                all.traffic.appendedRecords(),
+                all.traffic.appendedBytes(),
+                all.traffic.readRecords(),
+                all.traffic.readBytes(),
+                all.traffic.failures(),
+                all.traffic.cursors());
+    }
+
+    private void measure() {
+        ReplicaContext node = routes.node();
+        CatalogueState all = node.catalogue().state();
+        copies.record(node.placement(all).copies(node.name()));
+        limit.record(node.maxCopies());
+        measureConsumers(DEFAULT_LOG, defaultLog);
+        if (!routes.reconciler().isCurrent()) {
+            return;
+        }
+        all.getLogsMap().values().forEach(this::measure);
+        new Topics(routes)
+                .ledGroups()
+                .ifPresent(groups ->
+                        all.getLogsMap().values().forEach(log -> measureGroups(log, groups)));
+    }
+
+    // By the reports, so without what retention has deleted.
+    private void measureGroups(LogState log, GroupStore groups) {
+        log.getCopiesList().stream()
+                .flatMap(copy -> routes.node().reports().open(log, copy.getNode()).stream())
+                .mapToLong(CopyReport::getNext)
+                .max()
+                .ifPresent(end ->
+                        record(log.getName(), groups.positions(log), new OffsetRange(0, end)));
+    }
+
+    private void measure(LogState log) {
+        Attributes name = Attributes.of(LOG, log.getName());
+        hasLeader.record(routes.leader(log).isPresent() ? 1 : 0, name);
+        List<String> inSync = routes.node().reports().replicas(log).inSync();
+        missing.record(
+                log.getCopiesList().stream()
+                        .filter(copy -> !copy.getIsLeaving())
+                        .filter(copy -> !inSync.contains(copy.getNode()))
+                        .count(),
+                name);
+        routes.reconciler()
+                .open(log)
+                .ifPresent(copy -> {
+                    CopyReport report = copy.report(true);
+                    leading.record(report.getLeads() ? 1 : 0, name);
+                    first.record(report.getFirst(), name);
+                    next.record(report.getNext(), name);
+                    size.record(report.getBytes(), name);
+                    term.record(report.getTerm(), name);
+                    traffic.record(copy.partition().traffic(), name);
+                    if (report.getLeads()) {
+                        behind.record(
+                                copy.log().consensus().stats().lag().values().stream()
+                                        .reduce(0L, Math::max),
+                                name);
+                    }
+                    measureConsumers(log.getName(), copy.log());
+                });
+    }
+
+    // Only on the leader, so that each consumer has one series.
+    private void measureConsumers(String name, ReplicatedLog log) {
+        if (!log.consensus().leadership().isSelf()) {
+            return;
+        }
+        try {
+            record(name, log.positions().applied(), log.offsets());
+        } catch (CommitLogException _) {
+            // the log is closed
+        }
+    }
+
+    private void record(String log, Map<String, Long> positions, OffsetRange there) {
+        positions.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .limit(MAX_CONSUMERS)
+                .forEach(one -> {
+                    // A client has chosen the name, and the page may be read in a terminal.
+                    Attributes consumer =
+                            Attributes.of(LOG, log, CONSUMER, VisibleText.line(one.getKey()));
+                    position.record(one.getValue(), consumer);
+                    lag.record(
+                            there.next() - Math.clamp(one.getValue(), there.first(), there.next()),
+                            consumer);
+                });
+    }
+}

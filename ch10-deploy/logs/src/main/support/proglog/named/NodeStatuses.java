@@ -1,0 +1,210 @@
+package proglog.named;
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.PeerNetwork;
+import proglog.named.Topics.Leader;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.NodesGrpc;
+import proglog.named.v1.ReportRequest;
+
+/// What the nodes of the cluster say about their copies. A node that does not answer is down, as
+/// far as this one can tell. For many threads.
+final class NodeStatuses {
+
+    private final String self;
+    private final Consensus<?> cluster;
+    private final PeerNetwork network;
+    private final Duration patience;
+    private final Function<Boolean, NodeReport> own;
+    private final Map<String, Heard> latest = new ConcurrentHashMap<>(); // of nodes that are up
+    private final Map<String, Long> heardNanos = new ConcurrentHashMap<>(); // of all
+    private final Map<String, String> kafkaAddresses = new ConcurrentHashMap<>(); // of all
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private volatile List<ClusterNode> nodes = List.of(); // written by any thread
+
+    /// @param askedNanos the report is no older
+    private record Heard(NodeReport report, long askedNanos) {}
+
+    /// What a node has answered: a report, or else why there is none.
+    record Answer(Optional<NodeReport> report, Status status) {}
+
+    /// @param cluster the consensus of the default log, in which all nodes vote
+    /// @param patience after so long without an answer a node is down
+    /// @param own the report of this node; the argument says whether it is to be detailed
+    NodeStatuses(
+            String self,
+            Consensus<?> cluster,
+            PeerNetwork network,
+            Duration patience,
+            Function<Boolean, NodeReport> own) {
+        this.self = self;
+        this.cluster = cluster;
+        this.network = network;
+        this.patience = patience;
+        this.own = own;
+    }
+
+    /// Asks each node that has answered the last question, and does not wait.
+    void poll() {
+        nodes = cluster.nodes();
+        latest.keySet().removeIf(name -> node(name).isEmpty());
+        for (ClusterNode node : nodes) {
+            if (asked.add(node.name())) {
+                var _ = ask(node, false).thenRun(() -> asked.remove(node.name()));
+            }
+        }
+    }
+
+    /// Asks all nodes for a detailed report, and waits for a limited time.
+    Map<String, Answer> askAll() {
+        nodes = cluster.nodes();
+        Map<String, CompletableFuture<Answer>> pending = new TreeMap<>();
+        nodes.forEach(node -> pending.put(node.name(), ask(node, true)));
+        Map<String, Answer> answers = new TreeMap<>();
+        pending.forEach((name, answer) -> answers.put(name, answer.join()));
+        return answers;
+    }
+
+    private CompletableFuture<Answer> ask(ClusterNode node, boolean isDetailed) {
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        long askedNanos = System.nanoTime();
+        StreamObserver<NodeReport> listener =
+                new StreamObserver<>() {
+                    @Override
+                    public void onNext(NodeReport report) {
+                        latest.put(node.name(), new Heard(report, askedNanos));
+                        heardNanos.put(node.name(), System.nanoTime());
+                        kafkaAddresses.put(node.name(), report.getKafkaAddr());
+                        answer.complete(new Answer(Optional.of(report), Status.OK));
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        if (!isDetailed) {
+                            latest.remove(node.name());
+                        }
+                        answer.complete(
+                                new Answer(Optional.empty(), Status.fromThrowable(failure)));
+                    }
+
+                    @Override
+                    public void onCompleted() {}
+                };
+        if (node.name().equals(self)) {
+            listener.onNext(own.apply(isDetailed));
+            return answer;
+        }
+        // A person waits for a detailed one. The call of a client may be cancelled, and this not.
+        long nanos = isDetailed ? TimeUnit.SECONDS.toNanos(1) : patience.toNanos();
+        Context.ROOT.run(() ->
+                NodesGrpc.newStub(network.channel(node.raftAddress()))
+                        .withExecutor(Runnable::run)
+                        .withDeadlineAfter(nanos, TimeUnit.NANOSECONDS)
+                        .report(
+                                ReportRequest.newBuilder().setIsDetailed(isDetailed).build(),
+                                listener));
+        return answer;
+    }
+
+    /// All nodes of the cluster, by name.
+    List<ClusterNode> nodes() {
+        return nodes;
+    }
+
+    Optional<ClusterNode> node(String name) {
+        return nodes.stream().filter(node -> node.name().equals(name)).findAny();
+    }
+
+    /// The last report of `node`; empty if it is down.
+    Optional<NodeReport> of(String node) {
+        return Optional.ofNullable(latest.get(node)).map(Heard::report);
+    }
+
+    /// The replicas of `log`, by the last reports.
+    ReplicaSet replicas(LogState log) {
+        return new ReplicaSet(log, this::of);
+    }
+
+    /// The reports that are recent, this node's too. After a pause of this process there are none.
+    List<NodeReport> fresh() {
+        long oldest = System.nanoTime() - patience.plusSeconds(1).toNanos();
+        return latest.values().stream()
+                .filter(heard -> heard.askedNanos() - oldest >= 0)
+                .map(Heard::report)
+                .toList();
+    }
+
+    /// Whether most nodes have reported recently, so that this node is not the one that is cut off.
+    boolean areFresh() {
+        return 2 * fresh().size() > nodes.size();
+    }
+
+    /// Whether `node` has missed several reports in a row. One may be missed under load.
+    boolean isDown(String node) {
+        return isSilentFor(node, patience.multipliedBy(3));
+    }
+
+    /// Whether `node` has not answered for `time`. For a node that has never answered, the time
+    /// begins with the first call of this method.
+    boolean isSilentFor(String node, Duration time) {
+        long now = System.nanoTime();
+        return now - heardNanos.computeIfAbsent(node, _ -> now) > time.toNanos();
+    }
+
+    /// The end of `log` on its leader; empty unless one reports in `term` or later.
+    Optional<CatchUp.Mark> leadersEnd(LogState log, long term) {
+        return leader(log)
+                .filter(leader -> leader.term() >= term)
+                .map(leader -> latest.get(leader.name()))
+                .flatMap(heard ->
+                        Optional.ofNullable(
+                                        heard.report().getCopiesMap().get(Assignments.group(log)))
+                                .filter(CopyReport::getLeads)
+                                .map(copy -> new CatchUp.Mark(copy.getNext(), heard.askedNanos())));
+    }
+
+    /// Where clients reached the Kafka port of `node` when it was last up; empty if nowhere.
+    String kafkaAddress(String node) {
+        return kafkaAddresses.getOrDefault(node, "");
+    }
+
+    /// The last report about its copy of `log`; empty also if that is not open.
+    Optional<CopyReport> open(LogState log, String node) {
+        return of(node).map(report -> report.getCopiesMap().get(Assignments.group(log)))
+                .filter(CopyReport::getIsOpen);
+    }
+
+    /// Whether `node` has a copy of `log` that could lead, and is not about to stop.
+    boolean isFit(LogState log, String node) {
+        return open(log, node).filter(copy -> copy.getProblem().isEmpty()).isPresent()
+                && of(node).filter(NodeReport::getIsStopping).isEmpty();
+    }
+
+    /// The node that says it leads `log`, in the highest term.
+    Optional<Leader> leader(LogState log) {
+        return log.getCopiesList().stream()
+                .flatMap(copy ->
+                        open(log, copy.getNode())
+                                .filter(CopyReport::getLeads)
+                                .map(report -> new Leader(copy.getNode(), report.getTerm()))
+                                .stream())
+                .max(Comparator.comparingLong(Leader::term));
+    }
+}

@@ -1,0 +1,103 @@
+package proglog.named;
+
+import io.grpc.stub.StreamObserver;
+import proglog.LogUnavailableException;
+import proglog.grpc.LogService;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.Change;
+import proglog.named.v1.GroupPositions;
+import proglog.named.v1.GroupReset;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.NodesGrpc;
+import proglog.named.v1.PositionChange;
+import proglog.named.v1.Proposed;
+import proglog.named.v1.ReadCatalogueRequest;
+import proglog.named.v1.ReportRequest;
+
+/// Answers the other nodes' questions about named logs. For many threads.
+final class NodesService extends NodesGrpc.NodesImplBase {
+
+    /// The group of the node's network on which it is served.
+    static final String GROUP = "logs";
+
+    private final Routes routes;
+    private final DefaultLogService defaultLog;
+
+    NodesService(Routes routes, DefaultLogService defaultLog) {
+        this.routes = routes;
+        this.defaultLog = defaultLog;
+    }
+
+    @Override
+    public void changePosition(PositionChange change, StreamObserver<Proposed> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    defaultLog.changeHere(change, LogService.deadline());
+                    return Proposed.getDefaultInstance();
+                });
+    }
+
+    @Override
+    public void listGroupPositions(LogState log, StreamObserver<GroupPositions> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    GroupStore groups = groups();
+                    LogService.deadline().await(groups.consensus().barrier());
+                    return GroupPositions.newBuilder()
+                            .putAllPositions(groups.positions(log))
+                            .build();
+                });
+    }
+
+    @Override
+    public void resetGroup(GroupReset reset, StreamObserver<Proposed> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    groups().reset(reset, LogService.deadline().atMost(CatalogueEditor.PATIENCE));
+                    return Proposed.getDefaultInstance();
+                });
+    }
+
+    private GroupStore groups() {
+        return routes.node()
+                .catalogue()
+                .find(LogNames.GROUPS)
+                .flatMap(routes::here)
+                .orElseThrow(() -> new LogUnavailableException("the consumer groups have moved"))
+                .groups();
+    }
+
+    @Override
+    public void report(ReportRequest request, StreamObserver<NodeReport> answers) {
+        Calls.answer(answers, () -> routes.reconciler().report(request.getIsDetailed()));
+    }
+
+    @Override
+    public void readCatalogue(
+            ReadCatalogueRequest request, StreamObserver<CatalogueState> answers) {
+        CatalogueEditor editor = routes.node().editor();
+        Calls.answer(
+                answers,
+                () ->
+                        request.getIsCurrent()
+                                ? editor.afterBarrier(LogService.deadline())
+                                : editor.catalogue().state());
+    }
+
+    @Override
+    public void propose(Change change, StreamObserver<Proposed> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    if (!Catalogue.isAboutLogs(change) || change.hasReseed()) {
+                        throw new IllegalArgumentException("this node does not know such a change");
+                    }
+                    routes.node().editor().propose(change, LogService.deadline());
+                    return Proposed.getDefaultInstance();
+                });
+    }
+}

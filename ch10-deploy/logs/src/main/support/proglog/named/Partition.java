@@ -1,0 +1,96 @@
+package proglog.named;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import proglog.CommitLog;
+import proglog.OffsetRange;
+import proglog.consensus.Consensus;
+import proglog.consensus.ReplicatedLog;
+import proglog.observability.MeteredLog;
+import proglog.observability.Telemetry;
+
+/// This node's copy of a log, as Kafka's port uses it. For many threads.
+public final class Partition {
+
+    private final ReplicatedLog log;
+    private final ReplicaState state;
+    private final Traffic traffic;
+    private final CommitLog metered;
+
+    /// Why a leader refuses a batch with a [Stamp].
+    public enum Refusal {
+        /// The batch before it is not stored.
+        GAP("the producer's batch does not follow its last one"),
+        /// The same producer has appended with a later epoch.
+        OLD_EPOCH("the producer has a later epoch"),
+        /// The batch is not the producer's first, and the others may be in a deleted log.
+        FORGOTTEN("the log does not remember the producer");
+
+        private final String message;
+
+        Refusal(String message) {
+            this.message = message;
+        }
+
+        IllegalArgumentException exception() {
+            return new IllegalArgumentException(message);
+        }
+
+        /// What an append has failed with. Only the message is left of it after forwarding.
+        public static Optional<Refusal> of(IllegalArgumentException failure) {
+            return Arrays.stream(values())
+                    .filter(one -> String.valueOf(failure.getMessage()).contains(one.message))
+                    .findAny();
+        }
+    }
+
+    Partition(ReplicatedLog log, ReplicaState state, Telemetry telemetry) {
+        this.log = log;
+        this.traffic = new Traffic(telemetry.meter());
+        this.metered = MeteredLog.over(log, telemetry, traffic);
+        this.state = state;
+    }
+
+    /// Its records. Their values are envelopes.
+    public ReplicatedLog log() {
+        return log;
+    }
+
+    /// Where it was truncated.
+    public History history() {
+        return state.history();
+    }
+
+    /// The memory in which it remembers producers at the time `millis`.
+    long producerBytes(long millis) {
+        return state.sequences().bytes(millis);
+    }
+
+    /// The same records, whose appends and reads count in the metrics. The caller does not close
+    /// it.
+    public CommitLog metered() {
+        return metered;
+    }
+
+    /// Counts records that a client got from [#log].
+    public void countRead(long records, long bytes) {
+        traffic.read(records, bytes);
+    }
+
+    Traffic traffic() {
+        return traffic;
+    }
+
+    /// The parts of the log, in order, in which records with a timestamp of `millis` or later are.
+    /// Retention may have deleted them.
+    public List<OffsetRange> spansFrom(long millis) {
+        return state.times().from(millis);
+    }
+
+    /// Runs `watcher` when there may be more records or another leader. It must not block.
+    public Consensus.Registration watch(Runnable watcher) {
+        state.watchers().add(watcher);
+        return () -> state.watchers().remove(watcher);
+    }
+}

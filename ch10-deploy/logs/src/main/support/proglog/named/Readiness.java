@@ -1,0 +1,192 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import proglog.consensus.ClusterNode;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
+/// Passes while the named logs can rely on this node, so that another node may be stopped: each of
+/// its replicas votes and has caught up. For many threads.
+///
+/// Two kinds of replica are not waited for. One that a creation or a move brings to a ready node
+/// replaces nothing that the log has relied on. One whose log cannot elect a leader would never
+/// catch up; the note names that log.
+final class Readiness {
+
+    private static final Duration NEW_LOG = Duration.ofMinutes(1);
+    private static final int DETAILED = 5; // logs in a problem; the others are counted
+
+    private final ReplicaContext node;
+    private final Reconciler reconciler;
+    private final NodeStatuses reports;
+    // Guarded by this. Groups in which the node had or was due a replica, or one has caught up.
+    private final Set<String> reliedOn = new HashSet<>();
+    private boolean hasPassed; // guarded by this
+    private volatile String note = "";
+
+    Readiness(ReplicaContext node, Reconciler reconciler) {
+        this.node = node;
+        this.reconciler = reconciler;
+        this.reports = node.reports();
+    }
+
+    /// Why the node is not ready; empty if it is.
+    synchronized Optional<String> problem() {
+        if (!reconciler.isCurrent()) {
+            return Optional.of("it does not know yet which named logs there are");
+        }
+        CatalogueState all = node.catalogue().state();
+        List<String> waiting = new ArrayList<>();
+        List<String> stranded = new ArrayList<>();
+        List<String> dependent = new ArrayList<>();
+        Set<String> held = new HashSet<>();
+        for (LogState log : sorted(all)) {
+            Optional<CopyState> own = Assignments.on(log, node.name());
+            ReplicaSet replicas = reports.replicas(log);
+            own.ifPresent(_ -> held.add(Assignments.group(log)));
+            Optional<String> reason =
+                    own.isPresent() ? reason(replicas, own.get()) : awaitedTopUp(all, log);
+            if (isStranded(replicas, own)) {
+                stranded.add(log.getName());
+            } else if (reason.isPresent()) {
+                waiting.add("%s: %s".formatted(log.getName(), reason.get()));
+            } else if (own.filter(Assignments::votes).isPresent() && dependsOnThisNode(replicas)) {
+                dependent.add(log.getName());
+            }
+        }
+        reliedOn.retainAll(held);
+        hasPassed |= waiting.isEmpty();
+        note = note(stranded, dependent);
+        return waiting.isEmpty() ? Optional.empty() : Optional.of(summary(waiting));
+    }
+
+    private static List<LogState> sorted(CatalogueState all) {
+        return all.getLogsMap().values().stream()
+                .sorted(Comparator.comparing(LogState::getName, LogNames.ORDER))
+                .toList();
+    }
+
+    private Optional<String> reason(ReplicaSet replicas, CopyState own) {
+        LogState log = replicas.log();
+        if (own.getIsLeaving() && !Assignments.votes(own)) {
+            return Optional.empty();
+        }
+        Optional<String> reason = lack(replicas, own);
+        if (!hasPassed || reason.isEmpty()) {
+            reliedOn.add(Assignments.group(log));
+        }
+        return reason.filter(
+                _ -> reliedOn.contains(Assignments.group(log)) || !isArriving(log, own));
+    }
+
+    // The founder of an older log has missed records: its node was paused or cut off. A log that is
+    // topped up has too few replicas without the new one.
+    private static boolean isArriving(LogState log, CopyState own) {
+        return own.getPhase() == Phase.PHASE_FOUNDER
+                ? System.currentTimeMillis() - log.getCreatedMillis() < NEW_LOG.toMillis()
+                : Assignments.votes(own)
+                        || log.getCopiesList().stream().anyMatch(CopyState::getIsLeaving);
+    }
+
+    private Optional<String> lack(ReplicaSet replicas, CopyState own) {
+        Optional<CatchUp> open =
+                reconciler.open(replicas.log()).map(copy -> copy.controller().catchUp());
+        CopyReport report = replicas.report(node.name());
+        if (open.isEmpty() || !report.getIsOpen()) {
+            return Optional.of(Descriptions.outage(own, report));
+        }
+        // An election, however long, leaves a replica that has caught up as good as it was.
+        boolean isGood =
+                open.get().isInSync()
+                        || (open.get().hasCaughtUp()
+                                && reports.areFresh()
+                                && !replicas.lags(node.name()));
+        if (isGood && Assignments.votes(own)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                replicas.hasLeader() ? replicas.progress(node.name()) : "it waits for a leader");
+    }
+
+    // A node that joins a small cluster gets its replicas only after it has got its vote.
+    private Optional<String> awaitedTopUp(CatalogueState all, LogState log) {
+        boolean isDue =
+                !hasPassed
+                        && log.getCopiesCount() < Placement.COPIES
+                        && node.placement(all).hasRoom(node.name(), log)
+                        && log.getCopiesList().stream()
+                                .noneMatch(copy -> reports.isDown(copy.getNode()));
+        return isDue ? Optional.of("it waits to get a replica") : Optional.empty();
+    }
+
+    // A replica without a vote is itself a reason why its log has no leader. It waits for a node
+    // that is down, until that node has left the cluster.
+    private boolean isStranded(ReplicaSet replicas, Optional<CopyState> own) {
+        if (replicas.hasLeader() || !reports.areFresh()) {
+            return false;
+        }
+        boolean lacksVote =
+                own.filter(copy -> !Assignments.votes(copy) && copy.getPhase() != Phase.PHASE_SEED)
+                        .isPresent();
+        return replicas.isStranded(
+                name -> reports.isDown(name) && (!lacksVote || reports.node(name).isEmpty()),
+                reconciler
+                        .open(replicas.log())
+                        .filter(copy -> haveMoved(copy.log().consensus().nodes()))
+                        .isPresent());
+    }
+
+    private boolean haveMoved(List<ClusterNode> voters) {
+        List<String> addresses = reports.nodes().stream().map(ClusterNode::raftAddress).toList();
+        long known =
+                voters.stream().map(ClusterNode::raftAddress).filter(addresses::contains).count();
+        return !voters.isEmpty() && 2 * known <= voters.size();
+    }
+
+    // In a cluster of one or two, every log depends on every node.
+    private boolean dependsOnThisNode(ReplicaSet replicas) {
+        return replicas.log().getCopiesCount() >= Placement.COPIES
+                && replicas.hasLeader()
+                && !replicas.hasMajorityWithout(node.name());
+    }
+
+    private static String summary(List<String> waiting) {
+        return "%s of its replicas of named logs %s not ready. %s%s"
+                .formatted(
+                        waiting.size(),
+                        waiting.size() == 1 ? "is" : "are",
+                        waiting.stream().limit(DETAILED).collect(Collectors.joining("; ")),
+                        waiting.size() > DETAILED ? "; ./proglog log list shows the others" : "");
+    }
+
+    private static String note(List<String> stranded, List<String> dependent) {
+        List<String> parts = new ArrayList<>();
+        if (!stranded.isEmpty()) {
+            parts.add(
+                    "not waiting for logs that have no leader and cannot elect one (see ./proglog"
+                            + " log describe): "
+                            + String.join(", ", stranded));
+        }
+        if (!dependent.isEmpty()) {
+            parts.add(
+                    "logs that lose their majority if this node stops: "
+                            + String.join(", ", dependent));
+        }
+        return String.join("; ", parts);
+    }
+
+    /// The logs that the last check has not waited for, and those that depend on this node.
+    String note() {
+        return note;
+    }
+}

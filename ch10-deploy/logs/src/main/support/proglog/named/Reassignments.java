@@ -1,0 +1,134 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+
+/// Keeps the replicas on the nodes of the cluster, which are the voters of the default log: a log
+/// has three replicas there, or one on each node. It only changes the catalogue, and each log's
+/// [GroupController] does the rest. For many threads.
+final class Reassignments {
+
+    private static final Logger logger = LoggerFactory.getLogger(Reassignments.class);
+    private static final Duration DEPARTED = Duration.ofMinutes(5); // longer than a reboot
+    private static final Duration LEAVE = Duration.ofSeconds(4);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(50);
+
+    private final ReplicaContext node;
+    private final NodeStatuses reports;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+
+    Reassignments(ReplicaContext node) {
+        this.node = node;
+        this.reports = node.reports();
+    }
+
+    /// On the leader of the default log, begins to top up the logs that have too few replicas, and
+    /// to replace the replicas of nodes that have departed. It does not wait.
+    void look(CatalogueState all) {
+        if (node.editor().cluster().leadership().isSelf()
+                && !changed(all, this::due).equals(all)
+                && isBusy.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("log-reassign").start(this::reassign);
+        }
+    }
+
+    private LogState due(Placement placement, LogState log) {
+        Predicate<String> hasDeparted =
+                name -> reports.node(name).isEmpty() && reports.isSilentFor(name, DEPARTED);
+        LogState vacated = placement.vacated(log, hasDeparted);
+        return vacated.equals(log) || !reports.replicas(log).hasLeader()
+                ? placement.toppedUp(log)
+                : vacated;
+    }
+
+    private void reassign() {
+        try {
+            var _ = reports.askAll(); // a node may have begun to stop
+            var _ = edit(this::due, Deadline.never());
+        } catch (CommitLogException failure) {
+            logger.debug("the replicas were not reassigned", failure);
+        } finally {
+            isBusy.set(false);
+        }
+    }
+
+    private CatalogueState edit(
+            BiFunction<Placement, LogState, LogState> change, Deadline deadline) {
+        return node.editor().editTopic("replicas", all -> changed(all, change), deadline);
+    }
+
+    // Each choice sees the choices before it.
+    private CatalogueState changed(
+            CatalogueState all, BiFunction<Placement, LogState, LogState> change) {
+        CatalogueState after = all;
+        for (LogState log : all.getLogsMap().values()) {
+            LogState next = change.apply(node.placement(after), log);
+            if (!next.equals(log)) {
+                after = after.toBuilder().putLogs(log.getName(), next).build();
+            }
+        }
+        return after;
+    }
+
+    /// Gives up replicas of this node, which is stopping, if it will lose its vote in the default
+    /// log. Waits some seconds at most; a move that has begun goes on without this node.
+    ///
+    /// @param isForGood whether it gives up all, and not only those that a log's majority needs
+    void leave(boolean isForGood) {
+        if (!node.catalogue().isInUse()
+                || (!isForGood && reports.nodes().size() <= Placement.COPIES)) {
+            return;
+        }
+        Deadline deadline = Deadline.after(LEAVE);
+        var _ = reports.askAll();
+        Predicate<String> isGone =
+                name -> name.equals(node.name()) || (isForGood && reports.node(name).isEmpty());
+        BiFunction<Placement, LogState, LogState> change =
+                (placement, log) ->
+                        isForGood || needsThisNode(log) ? placement.vacated(log, isGone) : log;
+        CatalogueState all = node.catalogue().state();
+        if (changed(all, change).equals(all)) {
+            return;
+        }
+        try {
+            var _ = edit(change, deadline);
+            if (!deadline.poll(POLL_PERIOD, () -> leaving().isEmpty())) {
+                logger.warn(
+                        "this node stops before it has handed over its replicas of {}; if a log is"
+                                + " left without a leader, start the node again until ./proglog log"
+                                + " list shows no replica that leaves",
+                        leaving());
+            }
+        } catch (CommitLogException failure) {
+            logger.warn("this node keeps its replicas: {}", failure.getMessage());
+        }
+    }
+
+    private boolean needsThisNode(LogState log) {
+        long others =
+                reports.replicas(log).inSync().stream()
+                        .filter(name -> !name.equals(node.name()))
+                        .count();
+        return 2 * others <= log.getCopiesList().stream().filter(Assignments::votes).count();
+    }
+
+    private List<String> leaving() {
+        return node.catalogue().state().getLogsMap().values().stream()
+                .filter(log ->
+                        Assignments.on(log, node.name())
+                                .filter(CopyState::getIsLeaving)
+                                .isPresent())
+                .map(LogState::getName)
+                .toList();
+    }
+}

@@ -1,0 +1,98 @@
+package proglog.named;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.observability.Telemetry;
+import proglog.storage.SegmentedLogConfig;
+
+/// What the copies on a node share. For many threads.
+///
+/// @param config of the default log
+/// @param maxCopies how many copies the node may have
+/// @param disk how much room there is for appends
+/// @param admission refuses the appends beyond that
+/// @param backups serves the files of a copy to other nodes
+/// @param opening limits how many copies are opened at once
+/// @param kafkaAddress where clients reach the node's Kafka port; empty without one
+/// @param groupPositions the positions of consumer groups in a log
+/// @param wakeUp makes the [Reconciler] look at all logs soon
+record ReplicaContext(
+        ConsensusConfig config,
+        int maxCopies,
+        PeerNetwork network,
+        JRaftGroups engines,
+        CatalogueEditor editor,
+        NodeStatuses reports,
+        DiskSpace disk,
+        DiskAdmission admission,
+        Telemetry telemetry,
+        NamedLogs.Backups backups,
+        Semaphore opening,
+        AtomicReference<String> kafkaAddress,
+        Function<LogState, Map<String, Long>> groupPositions,
+        Runnable wakeUp) {
+
+    String name() {
+        return config.self().name();
+    }
+
+    Path data() {
+        return config.directory();
+    }
+
+    Catalogue catalogue() {
+        return editor.catalogue();
+    }
+
+    Placement placement(CatalogueState all) {
+        return new Placement(
+                all,
+                reports.nodes(),
+                node -> reports.of(node).filter(report -> !report.getIsStopping()).isPresent(),
+                node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxCopies));
+    }
+
+    /// The configuration of this node's `copy` of `log`.
+    ConsensusConfig config(LogState log, CopyState copy) {
+        List<ClusterNode> founders =
+                log.getFoundersList().stream()
+                        .map(one ->
+                                new ClusterNode(one.getName(), one.getRaftAddr(), one.getRpcAddr()))
+                        .toList();
+        boolean founds =
+                copy.getPhase() == CopyState.Phase.PHASE_FOUNDER
+                        && founders.contains(config.self());
+        return config(log).withFounders(founds ? founders : List.of());
+    }
+
+    /// The same without founders.
+    ConsensusConfig config(LogState log) {
+        return config(config, log.getId())
+                .withRetention(
+                        log.getRetainBytes() == 0 ? Long.MAX_VALUE : log.getRetainBytes(),
+                        log.getRetainMillis() == 0
+                                ? SegmentedLogConfig.FOREVER
+                                : Duration.ofMillis(log.getRetainMillis()));
+    }
+
+    /// The configuration of the log `id` on the node with the default log `own`, without retention.
+    static ConsensusConfig config(ConsensusConfig own, long id) {
+        return ConsensusConfig.of(own.self(), ReplicaFiles.of(own.directory(), id).directory())
+                .withElectionTimeout(own.electionTimeout())
+                .withFiles(own.segmentBytes(), own.snapshotBytes())
+                .withDisk(own.disk());
+    }
+}

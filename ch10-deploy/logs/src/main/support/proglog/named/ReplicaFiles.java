@@ -1,0 +1,188 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import proglog.Bytes;
+import proglog.CorruptLogException;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.engine.DirectoryOwner;
+import proglog.consensus.jraft.NodeFiles;
+import proglog.storage.DurableFiles;
+
+/// The directory of a copy. Immutable, but for the files.
+///
+/// ```text
+///   logs/<id>/           the files of a node of chapter 8
+///   logs/<id>/ticket     the random number that the catalogue must have, too
+///   logs/<id>/unopened   from the ticket until the first opening: then no `log/` is missing
+///   logs/<id>.damaged/   the files that were set aside last
+///   logs/<id>.conflict-1/ and so on: files with committed entries that the cluster has lost
+/// ```
+record ReplicaFiles(Path directory) {
+
+    private static final String LOGS = "logs";
+    private static final String UNOPENED = "unopened";
+    private static final String ASIDE = ".damaged";
+
+    static ReplicaFiles of(Path data, long id) {
+        return new ReplicaFiles(root(data).resolve(HexFormat.of().toHexDigits(id)));
+    }
+
+    /// The directory of all copies, which exists once the cluster has had a named log.
+    static Path root(Path data) {
+        return data.resolve(LOGS);
+    }
+
+    /// The ids of the logs of which `data` has files.
+    static List<Long> ids(Path data) throws IOException {
+        if (!Files.isDirectory(root(data))) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(root(data))) {
+            return all.map(path -> String.valueOf(path.getFileName()).replace(ASIDE, ""))
+                    .filter(name -> name.matches("[0-9a-f]{16}"))
+                    .map(HexFormat::fromHexDigitsToLong)
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    private Path ticketFile() {
+        return directory.resolve("ticket");
+    }
+
+    Path aside() {
+        return directory.resolveSibling(directory.getFileName() + ASIDE);
+    }
+
+    /// Its ticket; empty if there is none that can be read.
+    Optional<Long> ticket() throws IOException {
+        return Files.exists(ticketFile())
+                ? Optional.of(Bytes.wrap(Files.readAllBytes(ticketFile())).toUtf8().strip())
+                        .filter(text -> text.matches("[1-9]\\d{0,18}"))
+                        .map(Long::parseUnsignedLong)
+                : Optional.empty();
+    }
+
+    /// Whether it has the log of another Raft group than `group`.
+    boolean belongsToOtherThan(String group) throws IOException {
+        return hasLog()
+                && ticket().isPresent()
+                && !DirectoryOwner.read(directory).clusterId().equals(group);
+    }
+
+    /// Writes a new ticket, durably, and returns it.
+    long newTicket() throws IOException {
+        long ticket = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+        DurableFiles.createDirectories(directory);
+        DurableFiles.replace(directory.resolve(UNOPENED), "");
+        DurableFiles.replace(ticketFile(), ticket + System.lineSeparator());
+        return ticket;
+    }
+
+    /// Whether the copy has not taken part in its group since it got its ticket.
+    boolean isUnopened() {
+        return Files.exists(directory.resolve(UNOPENED));
+    }
+
+    void markOpened() throws IOException {
+        if (Files.deleteIfExists(directory.resolve(UNOPENED))) {
+            DurableFiles.syncDirectory(directory);
+        }
+    }
+
+    boolean hasLog() {
+        return !names("log").isEmpty();
+    }
+
+    private List<String> names(String folder) {
+        Path path = directory.resolve(folder);
+        String[] names = path.toFile().list();
+        if (names == null && Files.isDirectory(path)) { // not lost, so it must not be replaced
+            throw new UncheckedIOException(new IOException(path + " cannot be read"));
+        }
+        return names == null ? List.of() : List.of(names);
+    }
+
+    /// Fails with [CorruptLogException] if the log has entries but the vote is gone: Raft stores a
+    /// term before any entry of it, and without the file it could vote twice in that term.
+    void requireVote(ConsensusConfig config) throws IOException {
+        if (hasLog()
+                && Files.notExists(directory.resolve("vote"))
+                && new NodeFiles(directory).lastEntry(config).index() > 0) {
+            throw new CorruptLogException("its file 'vote' is missing");
+        }
+    }
+
+    /// Whether the first entries are deleted, and no snapshot stands for them.
+    boolean lacksSnapshot() {
+        return hasLog()
+                && names("log").stream().noneMatch(name -> name.matches("0*1\\.store"))
+                && names("snapshots").stream().noneMatch(name -> name.startsWith("snapshot_"));
+    }
+
+    /// Whether the engine has noted damage that it would not find when it starts.
+    boolean hasDamageNote() {
+        return Files.exists(directory.resolve(DirectoryOwner.DAMAGE_NOTE));
+    }
+
+    /// Whether the engine has noted that the leader lacks entries that are committed here.
+    boolean hasConflictNote() {
+        return Files.exists(directory.resolve(DirectoryOwner.CONFLICT_NOTE));
+    }
+
+    /// Whether the node in `data` has files of its default log that were set aside for a conflict.
+    static boolean hasDefaultLogConflict(Path data) throws IOException {
+        try (var found = Files.newDirectoryStream(data, "conflict-*")) {
+            return found.iterator().hasNext();
+        }
+    }
+
+    /// Renames the directory so that only an operator deletes it, and returns the new name.
+    Path setAsideForGood() throws IOException {
+        for (int number = 1; ; number++) {
+            Path target = directory.resolveSibling(directory.getFileName() + ".conflict-" + number);
+            if (!Files.exists(target)) {
+                DurableFiles.rename(directory, target);
+                return target;
+            }
+        }
+    }
+
+    /// Leaves no directory. One with a log is kept as [#aside].
+    void setAside() throws IOException {
+        if (hasLog()) {
+            delete(aside());
+            DurableFiles.rename(directory, aside());
+        }
+        delete(directory);
+    }
+
+    void delete() throws IOException {
+        if (Files.deleteIfExists(ticketFile())) { // first: what is left then is no copy
+            DurableFiles.syncDirectory(directory);
+        }
+        delete(directory);
+    }
+
+    void deleteAside() throws IOException {
+        delete(aside());
+    }
+
+    private static void delete(Path tree) throws IOException {
+        if (Files.exists(tree)) {
+            try (Stream<Path> files = Files.walk(tree)) {
+                for (Path file : files.toList().reversed()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package proglog.named;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import proglog.Batch;
+import proglog.Bytes;
+import proglog.CommitLog;
+import proglog.Consistency;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.consensus.ReplicatedLog;
+import proglog.grpc.LogService;
+import proglog.logs.v1.AppendIfRequest;
+import proglog.logs.v1.AppendIfResponse;
+import proglog.logs.v1.DeletePositionRequest;
+import proglog.logs.v1.DeletePositionResponse;
+import proglog.logs.v1.LogsGrpc;
+import proglog.named.Replica.Values;
+
+/// The calls of `logs.v1.Logs` that a copy answers, and that the default log does not have. For
+/// many threads.
+final class ReplicaService extends LogsGrpc.LogsImplBase {
+
+    private static final int MAX_VALUES = 100_000;
+    private static final Duration PAUSE = Duration.ofMillis(2);
+
+    private final ReplicatedLog log;
+    private final CommitLog metered;
+    private final Values values;
+
+    ReplicaService(Partition partition, Values values) {
+        this.log = partition.log();
+        this.metered = partition.metered();
+        this.values = values;
+    }
+
+    @Override
+    public void appendIf(AppendIfRequest request, StreamObserver<AppendIfResponse> answers) {
+        Calls.answer(
+                answers,
+                () -> append(request, LogService.deadline().atMost(CatalogueEditor.PATIENCE)));
+    }
+
+    private AppendIfResponse append(AppendIfRequest request, Deadline deadline) {
+        if (request.getEnd() < 0
+                || request.getRequestId() == 0
+                || request.getValuesCount() > MAX_VALUES) {
+            throw new IllegalArgumentException(
+                    "AppendIf needs an offset, a request_id other than 0, and at most %s values"
+                            .formatted(MAX_VALUES));
+        }
+        Bytes condition = AppendCondition.of(request.getEnd(), request.getRequestId());
+        Batch batch = batch(request, condition);
+        do {
+            Optional<AppendIfResponse> answer =
+                    tryAppend(batch, deadline).or(() -> explain(request, condition, deadline));
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+        } while (deadline.pause(PAUSE)); // records are in flight, and may or may not be committed
+        throw new LogUnavailableException("the leader does not know yet where the log ends");
+    }
+
+    private Batch batch(AppendIfRequest request, Bytes condition) {
+        List<Bytes> envelopes = new ArrayList<>();
+        for (ByteString sent : request.getValuesList()) {
+            Bytes envelope = EnvelopedLog.stored(Bytes.wrap(sent.toByteArray()), values);
+            envelopes.add(envelopes.isEmpty() ? Conditions.with(condition, envelope) : envelope);
+        }
+        return Batch.of(envelopes);
+    }
+
+    private Optional<AppendIfResponse> tryAppend(Batch batch, Deadline deadline) {
+        try {
+            return Optional.of(appended(metered.append(batch, deadline).next()));
+        } catch (IllegalArgumentException refused) {
+            if (!String.valueOf(refused.getMessage()).contains(AppendCondition.UNMET)) {
+                throw refused;
+            }
+            return Optional.empty();
+        }
+    }
+
+    // Empty if the log does end there.
+    private Optional<AppendIfResponse> explain(
+            AppendIfRequest request, Bytes condition, Deadline deadline) {
+        try {
+            Bytes there = log.read(request.getEnd(), Consistency.LINEARIZABLE, deadline).value();
+            return Optional.of(
+                    AppendCondition.in(there).equals(Optional.of(condition))
+                            ? appended(request.getEnd() + request.getValuesCount())
+                            : refused(log.offsets()));
+        } catch (OffsetOutOfRangeException outside) {
+            return Optional.of(outside.range())
+                    .filter(range ->
+                            range.next() != request.getEnd() && !range.contains(request.getEnd()))
+                    .map(ReplicaService::refused);
+        }
+    }
+
+    private static AppendIfResponse appended(long end) {
+        return AppendIfResponse.newBuilder().setIsAppended(true).setEnd(end).build();
+    }
+
+    private static AppendIfResponse refused(OffsetRange there) {
+        return AppendIfResponse.newBuilder().setFirst(there.first()).setEnd(there.next()).build();
+    }
+
+    @Override
+    public void deletePosition(
+            DeletePositionRequest request, StreamObserver<DeletePositionResponse> answers) {
+        Calls.answer(
+                answers,
+                () -> {
+                    log.positions()
+                            .delete(
+                                    PositionsService.ofConsumer(request.getName()),
+                                    LogService.deadline());
+                    return DeletePositionResponse.getDefaultInstance();
+                });
+    }
+}

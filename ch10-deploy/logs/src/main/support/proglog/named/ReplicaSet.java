@@ -1,0 +1,111 @@
+package proglog.named;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+
+/// The replicas of one log, as their nodes report them. Kafka's ISR, the description of a log, the
+/// metrics and readiness all judge a replica here.
+///
+/// @param reports by the name of the node; empty for a node that does not answer
+record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) {
+
+    /// What `node` says about its replica; nothing is set if it says nothing.
+    CopyReport report(String node) {
+        return reports.apply(node)
+                .map(said -> said.getCopiesMap().get(Assignments.group(log)))
+                .orElse(CopyReport.getDefaultInstance());
+    }
+
+    private Stream<CopyState> voters() {
+        return log.getCopiesList().stream().filter(Assignments::votes);
+    }
+
+    private Stream<CopyReport> all() {
+        return log.getCopiesList().stream().map(copy -> report(copy.getNode()));
+    }
+
+    boolean hasLeader() {
+        return all().anyMatch(CopyReport::getLeads);
+    }
+
+    /// The end of the leader's log, or else of the longest replica.
+    long end() {
+        return (hasLeader() ? all().filter(CopyReport::getLeads) : all())
+                .mapToLong(CopyReport::getNext)
+                .max()
+                .orElse(0);
+    }
+
+    /// Whether the replica on `node` is not in sync by its own account, and lacks records.
+    boolean lags(String node) {
+        CopyReport own = report(node);
+        return own.getIsBehind() && own.getNext() < end();
+    }
+
+    /// The nodes whose replicas vote, work and do not lag.
+    List<String> inSync() {
+        return voters().map(CopyState::getNode)
+                .filter(node -> works(node) && !lags(node))
+                .filter(node -> reports.apply(node).filter(NodeReport::getIsStopping).isEmpty())
+                .toList();
+    }
+
+    private boolean works(String node) {
+        return report(node).getIsOpen() && report(node).getProblem().isEmpty();
+    }
+
+    /// How far the replica on `node` has got, in words for an operator.
+    String progress(String node) {
+        return "it is catching up, at offset %s of %s".formatted(report(node).getNext(), end());
+    }
+
+    /// Whether most voters would work without the one on `node`.
+    boolean hasMajorityWithout(String node) {
+        return 2 * workingVotersBesides(node) > voters().count();
+    }
+
+    /// Whether most of the voters that remain work, once the one on `node` is removed.
+    boolean hasMajorityAfterRemoving(String node) {
+        return 2 * workingVotersBesides(node)
+                > voters().filter(copy -> !copy.getNode().equals(node)).count();
+    }
+
+    private long workingVotersBesides(String node) {
+        return voters().map(CopyState::getNode)
+                .filter(other -> !other.equals(node) && works(other))
+                .count();
+    }
+
+    /// Whether the log has no leader and cannot elect one, because too few of its voters work. It
+    /// is false during an election, and while anything is unknown about a voter.
+    ///
+    /// @param isLost whether a node that does not answer is known to be down
+    /// @param hasMoved whether Raft knows most voters at addresses that no node has
+    boolean isStranded(Predicate<String> isLost, boolean hasMoved) {
+        boolean isKnown =
+                log.getCopiesList().stream()
+                        .filter(copy ->
+                                Assignments.votes(copy) || copy.getPhase() == Phase.PHASE_SEED)
+                        .map(CopyState::getNode)
+                        .allMatch(node ->
+                                reports.apply(node).isEmpty()
+                                        ? isLost.test(node)
+                                        : report(node).getIsOpen()
+                                                || !report(node).getProblem().isEmpty());
+        // A replica that has lost its files still counts in Raft's configuration.
+        long members =
+                Math.max(
+                        voters().count(),
+                        log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).count());
+        long working = voters().map(CopyState::getNode).filter(this::works).count();
+        return isKnown && !hasLeader() && (hasMoved || 2 * working <= members);
+    }
+}

@@ -1,0 +1,151 @@
+package proglog.named;
+
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.consensus.ClusterNode;
+import proglog.grpc.LogService;
+import proglog.grpc.Reasons;
+import proglog.named.Topics.Leader;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodesGrpc;
+import proglog.v1.GetServersResponse;
+
+/// Finds a log, and the copy that should answer for it. For many threads.
+record Routes(ReplicaContext node, Reconciler reconciler) {
+
+    private static final long TERMS_OF_A_GENERATION = 1L << 40;
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration CONFIRMATION = Duration.ofSeconds(4); // half of it is waited for
+    private static final Duration GROUPS_ELECTION = Duration.ofSeconds(6);
+
+    /// The logs by name.
+    ///
+    /// @param isStale whether no majority of the nodes has confirmed them
+    record Known(Map<String, LogState> logs, boolean isStale) {}
+
+    /// The current logs; or, if no majority confirms them soon, the latest that this node and the
+    /// nodes around it know. A log needs only a majority of its own replicas, so clients must find
+    /// it without one of all nodes.
+    Known latest(Deadline deadline) {
+        Duration wait =
+                node.editor().cluster().leadership().leader().isPresent()
+                        ? Duration.ofNanos(deadline.atMost(CONFIRMATION).remainingNanos() / 2)
+                        : PAUSE;
+        try {
+            return new Known(node.editor().current(deadline.atMost(wait)).getLogsMap(), false);
+        } catch (LogUnavailableException _) {
+            return new Topics(this).seemsCurrent()
+                    ? new Known(node.catalogue().state().getLogsMap(), true)
+                    : current(deadline);
+        }
+    }
+
+    /// The logs with every change that was committed before this call.
+    Known current(Deadline deadline) {
+        return new Known(node.editor().current(deadline).getLogsMap(), false);
+    }
+
+    /// The log that `call` is for. Only a current catalogue can say that there is none.
+    LogState log(Calls call, Deadline deadline) {
+        call.requireName();
+        return call.find(node.catalogue().state().getLogsMap())
+                .orElseGet(() -> call.require(node.editor().current(deadline).getLogsMap()));
+    }
+
+    /// The copy on this node, if it has caught up and stays.
+    Optional<Replica> here(LogState log) {
+        return Assignments.on(log, node.name())
+                .filter(Assignments::votes)
+                .flatMap(_ -> reconciler.open(log));
+    }
+
+    /// The node that leads, unless it is down.
+    Optional<Leader> leader(LogState log) {
+        return reconciler
+                .open(log)
+                .map(copy -> copy.log().consensus().leadership())
+                .flatMap(now -> now.leader().map(one -> new Leader(one.name(), now.term())))
+                .filter(one ->
+                        one.name().equals(node.name())
+                                || node.reports().open(log, one.name()).isPresent())
+                .or(() -> node.reports().leader(log));
+    }
+
+    /// Where clients should send their calls for `log`. A node that sees no majority of the copies
+    /// may be cut off, and so names no leader.
+    GetServersResponse places(LogState log) {
+        List<ClusterNode> servers = servers(log);
+        long voters = log.getCopiesList().stream().filter(Assignments::votes).count();
+        Optional<Leader> leader = leader(log).filter(_ -> servers.size() * 2L > voters);
+        GetServersResponse.Builder places = GetServersResponse.newBuilder();
+        for (ClusterNode server : servers) {
+            places.addServersBuilder()
+                    .setId(server.name())
+                    .setRpcAddr(server.rpcAddress())
+                    .setIsLeader(leader.map(Leader::name).equals(Optional.of(server.name())));
+        }
+        // A log that is recovered may go on in an earlier term.
+        leader.ifPresent(one ->
+                places.setLeaderEpoch(log.getGeneration() * TERMS_OF_A_GENERATION + one.term()));
+        return places.build();
+    }
+
+    /// The nodes whose copies can answer, the leader first.
+    List<ClusterNode> servers(LogState log) {
+        Stream<String> voters =
+                log.getCopiesList().stream()
+                        .filter(Assignments::votes)
+                        .map(CopyState::getNode)
+                        .filter(name -> node.reports().open(log, name).isPresent());
+        return Stream.concat(leader(log).map(Leader::name).stream(), voters)
+                .distinct()
+                .flatMap(name -> node.reports().node(name).stream())
+                .toList();
+    }
+
+    /// The positions that consumer groups have committed in `log`. It outlasts an election in their
+    /// log.
+    Map<String, Long> groupPositions(LogState log) {
+        Deadline deadline = LogService.deadline().atMost(GROUPS_ELECTION);
+        while (true) {
+            Optional<LogState> groups = node.catalogue().find(LogNames.GROUPS);
+            if (groups.isEmpty()) {
+                return Map.of();
+            }
+            try {
+                return NodesGrpc.newBlockingStub(to(groups.get(), NodesService.GROUP))
+                        .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
+                        .listGroupPositions(log)
+                        .getPositionsMap();
+            } catch (StatusRuntimeException failure) {
+                if (!deadline.pause(PAUSE)) {
+                    throw new LogUnavailableException(
+                            "the consumer groups cannot be read: "
+                                    + Reasons.of(failure.getStatus()));
+                }
+            }
+        }
+    }
+
+    /// The way to `group` on the leader of `log`, or on any node with a copy.
+    Channel to(LogState log, String group) {
+        if (servers(log).isEmpty()) { // the reports may be older than the log
+            var _ = node.reports().askAll();
+        }
+        ClusterNode server =
+                servers(log).stream()
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new LogUnavailableException(
+                                        "no copy of '%s' is up".formatted(log.getName())));
+        return node.network().group(group).channel(server.raftAddress());
+    }
+}

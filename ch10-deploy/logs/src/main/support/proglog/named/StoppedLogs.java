@@ -1,0 +1,67 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import proglog.Bytes;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.jraft.Relocation;
+import proglog.named.v1.Change;
+import proglog.named.v1.Reseed;
+
+/// The named logs in the data directory of a node that is not running. Immutable.
+///
+/// @param node the configuration of its default log
+public record StoppedLogs(ConsensusConfig node) {
+
+    /// The configuration of the copy of the log `id`, with its directory.
+    public ConsensusConfig copy(long id) {
+        return ReplicaContext.config(node, id);
+    }
+
+    /// The configurations of all copies that the node has.
+    public List<ConsensusConfig> copies() throws IOException {
+        return ReplicaFiles.ids(node.directory()).stream()
+                .filter(id -> ReplicaFiles.of(node.directory(), id).hasLog())
+                .sorted()
+                .map(this::copy)
+                .toList();
+    }
+
+    /// The commands with which a new cluster begins after a restore: it has the logs `ids`, with
+    /// their files on this node, and no others.
+    public List<Bytes> afterRestore(Set<Long> ids) {
+        return List.of(command(Reseed.newBuilder().setKeepsOnly(true).addAllIds(ids)));
+    }
+
+    /// The same after a recovery: every log goes on from its files on this node, once it has some.
+    /// None for a cluster that never had a named log.
+    public List<Bytes> afterRecovery() {
+        return Files.isDirectory(ReplicaFiles.root(node.directory()))
+                ? List.of(command(Reseed.newBuilder()))
+                : List.of();
+    }
+
+    private Bytes command(Reseed.Builder seed) {
+        return Catalogue.command(
+                Change.newBuilder().setReseed(seed.setNode(node.self().name())).build());
+    }
+
+    /// Moves the named logs of a stopped cluster whose `nodes` all have new addresses, as
+    /// [Relocation#move] does its default log.
+    public static void move(List<ConsensusConfig> nodes) throws IOException {
+        Set<Long> ids = new TreeSet<>();
+        for (ConsensusConfig node : nodes) {
+            ids.addAll(ReplicaFiles.ids(node.directory()));
+        }
+        for (long id : ids) {
+            Relocation.move(
+                    nodes.stream()
+                            .filter(node -> ReplicaFiles.of(node.directory(), id).hasLog())
+                            .map(node -> ReplicaContext.config(node, id))
+                            .toList());
+        }
+    }
+}
