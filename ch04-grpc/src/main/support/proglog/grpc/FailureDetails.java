@@ -48,13 +48,25 @@ final class FailureDetails {
 
     /// The failure of the remote log; empty when something else failed.
     static Optional<CommitLogException> failure(StatusRuntimeException received) {
+        return info(received).flatMap(info -> failure(info, Reasons.of(received.getStatus())));
+    }
+
+    /// The code that a server of ours has given as the reason.
+    static Optional<String> reason(StatusRuntimeException received) {
+        return info(received).map(Info::reason);
+    }
+
+    private record Info(String reason, Map<String, String> metadata) {}
+
+    private static Optional<Info> info(StatusRuntimeException received) {
         try {
             for (ByteString detail : messages(status(received), STATUS_DETAILS)) {
                 Any any = Any.parseFrom(detail);
                 if (any.getTypeUrl().endsWith("/google.rpc.ErrorInfo")) {
-                    return failure(
-                            UnknownFieldSet.parseFrom(any.getValue()),
-                            Reasons.of(received.getStatus()));
+                    UnknownFieldSet info = UnknownFieldSet.parseFrom(any.getValue());
+                    return DOMAIN.equals(text(info, INFO_DOMAIN))
+                            ? Optional.of(new Info(text(info, INFO_REASON), metadata(info)))
+                            : Optional.empty();
                 }
             }
         } catch (InvalidProtocolBufferException malformed) {
@@ -72,13 +84,9 @@ final class FailureDetails {
                 : UnknownFieldSet.parseFrom(details);
     }
 
-    private static Optional<CommitLogException> failure(UnknownFieldSet info, String message)
-            throws InvalidProtocolBufferException {
-        if (!DOMAIN.equals(text(info, INFO_DOMAIN))) {
-            return Optional.empty();
-        }
-        Map<String, String> metadata = metadata(info);
-        return switch (text(info, INFO_REASON)) {
+    private static Optional<CommitLogException> failure(Info info, String message) {
+        Map<String, String> metadata = info.metadata();
+        return switch (info.reason()) {
             case OFFSET_OUT_OF_RANGE -> outOfRange(metadata);
             case LOG_UNAVAILABLE -> Optional.of(new LogUnavailableException(message));
             case OUTCOME_UNKNOWN ->
@@ -87,9 +95,15 @@ final class FailureDetails {
                                     ? new ProducerForgottenException(message)
                                     : new OutcomeUnknownException(message));
             case LOG_CORRUPT -> Optional.of(new CorruptLogException(message));
-            case LOG_REPLACED -> Optional.of(new LogReplacedException(message));
+            case LOG_REPLACED ->
+                    Optional.of(new LogReplacedException(message, isDeleted(metadata, message)));
             default -> Optional.empty();
         };
+    }
+
+    // A server of an earlier version says it only in the message.
+    private static boolean isDeleted(Map<String, String> metadata, String message) {
+        return metadata.containsKey("deleted") || message.endsWith("was deleted");
     }
 
     private static Optional<CommitLogException> outOfRange(Map<String, String> found) {

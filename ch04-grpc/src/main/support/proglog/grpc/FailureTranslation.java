@@ -114,6 +114,7 @@ final class FailureTranslation implements ServerInterceptor {
                     yield late(Statuses.of(failure));
                 }
                 case StatusRuntimeException status -> status;
+                case RejectedException rejected -> rejected.status();
                 case IllegalArgumentException refused ->
                         Status.INVALID_ARGUMENT
                                 .withDescription(refused.getMessage())

@@ -9,8 +9,20 @@ public final class LogReplacedException extends LogUnavailableException {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean isDeleted;
+
     /// `message` says how the client has noticed it.
     public LogReplacedException(String message) {
+        this(message, false);
+    }
+
+    LogReplacedException(String message, boolean isDeleted) {
         super(message);
+        this.isDeleted = isDeleted;
+    }
+
+    /// Whether the client has used a named log, and that log was deleted.
+    public boolean isDeleted() {
+        return isDeleted;
     }
 }

@@ -174,8 +174,7 @@ public final class Logs {
     // The answer to a repetition, which may come after an attempt in doubt.
     private static boolean isDeleted(Throwable failure) {
         Throwable last = failure instanceof OutcomeUnknownException ? failure.getCause() : failure;
-        return last instanceof LogReplacedException
-                && String.valueOf(last.getMessage()).endsWith("was deleted");
+        return last instanceof LogReplacedException replaced && replaced.isDeleted();
     }
 
     /// Begins to move the copy on the node `from`, if there is one, to the node `to`, or to one

@@ -28,9 +28,6 @@ import proglog.consensus.StateMachine;
 /// its records.
 final class AppendCondition extends ForwardingEngine {
 
-    /// The message of a refusal, which is all that is left of it after forwarding.
-    static final String UNMET = "the log may not end there";
-
     private static final int BYTES = 2 * Long.BYTES;
 
     private final Engine engine;
@@ -102,7 +99,7 @@ final class AppendCondition extends ForwardingEngine {
                 && (unapplied != 0
                         || log.nextIndex() <= appliedIndex
                         || log.nextOffset() != condition.get().asByteBuffer().getLong())) {
-            throw new IllegalArgumentException(UNMET);
+            throw Rejection.UNEXPECTED_END.exception();
         }
         unapplied += records;
     }

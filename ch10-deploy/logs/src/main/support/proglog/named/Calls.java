@@ -67,6 +67,7 @@ record Calls(String name, Optional<String> id, Values values) {
                                         ErrorInfo.newBuilder()
                                                 .setDomain("proglog.dev")
                                                 .setReason("LOG_REPLACED")
+                                                .putMetadata("deleted", name)
                                                 .build()))
                         .build());
     }

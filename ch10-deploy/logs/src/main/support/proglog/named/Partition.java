@@ -27,21 +27,23 @@ public final class Partition {
         /// The batch is not the producer's first, and the others may be in a deleted log.
         FORGOTTEN("the log does not remember the producer");
 
-        private final String message;
+        private final String text;
 
-        Refusal(String message) {
-            this.message = message;
+        Refusal(String text) {
+            this.text = text;
+        }
+
+        private Rejection rejection() {
+            return new Rejection("PRODUCER_" + name(), text);
         }
 
         IllegalArgumentException exception() {
-            return new IllegalArgumentException(message);
+            return rejection().exception();
         }
 
-        /// What an append has failed with. Only the message is left of it after forwarding.
+        /// What an append has failed with, on this node or on the leader.
         public static Optional<Refusal> of(IllegalArgumentException failure) {
-            return Arrays.stream(values())
-                    .filter(one -> String.valueOf(failure.getMessage()).contains(one.message))
-                    .findAny();
+            return Arrays.stream(values()).filter(one -> one.rejection().caused(failure)).findAny();
         }
     }
 

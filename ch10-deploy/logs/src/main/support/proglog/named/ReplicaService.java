@@ -80,7 +80,7 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
         try {
             return Optional.of(appended(metered.append(batch, deadline).next()));
         } catch (IllegalArgumentException refused) {
-            if (!String.valueOf(refused.getMessage()).contains(AppendCondition.UNMET)) {
+            if (!Rejection.UNEXPECTED_END.caused(refused)) {
                 throw refused;
             }
             return Optional.empty();

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import proglog.grpc.RejectedException;
 import proglog.named.Partition.Refusal;
 import proglog.named.Replica.Values;
 
@@ -27,7 +28,16 @@ final class MatchedTextsTest {
 
     @Test
     void aRejectedConditionalAppendHasItsReleasedText() {
-        assertThat(AppendCondition.UNMET).isEqualTo("the log may not end there");
+        assertThat(Rejection.UNEXPECTED_END.exception()).hasMessage("the log may not end there");
+    }
+
+    @Test
+    void aReasonCodeCountsWhateverTheTextSays() {
+        assertThat(
+                        Refusal.of(
+                                new RejectedException(
+                                        "PRODUCER_GAP", "the producer has a later epoch")))
+                .contains(Refusal.GAP);
     }
 
     @Test

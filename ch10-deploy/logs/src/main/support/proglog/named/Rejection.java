@@ -1,0 +1,23 @@
+package proglog.named;
+
+import proglog.grpc.RejectedException;
+
+/// A reason for which a leader rejects a batch. Nodes of an earlier version send and match only the
+/// text, so neither the code nor the text may change. Immutable.
+
+record Rejection(String code, String text) {
+
+    static final Rejection UNEXPECTED_END =
+            new Rejection("UNEXPECTED_END", "the log may not end there");
+
+    RejectedException exception() {
+        return new RejectedException(code, text);
+    }
+
+    /// Whether an append has failed for this reason, on this node or on the leader.
+    boolean caused(IllegalArgumentException failure) {
+        return RejectedException.reasonOf(failure)
+                .map(code::equals)
+                .orElseGet(() -> String.valueOf(failure.getMessage()).contains(text));
+    }
+}
