@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /// A request is rejected for a reason on which the caller acts. Nothing has happened. A remote
 /// caller gets an ordinary `IllegalArgumentException`, in which [#reasonOf] finds the reason.
-
 public final class RejectedException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;

@@ -28,9 +28,9 @@ public final class BatchCommand {
 
     private static final int PRODUCER = 1;
     private static final int SEQUENCE = 9;
-    private static final int TIME = 17;
-    private static final int COUNT = 25;
-    private static final int LENGTHS = 29;
+    static final int TIME = 17;
+    static final int COUNT = 25;
+    static final int LENGTHS = 29;
 
     private final Bytes bytes;
     private final ByteBuffer view;

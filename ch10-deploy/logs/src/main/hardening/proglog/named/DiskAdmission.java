@@ -1,15 +1,11 @@
 package proglog.named;
 
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
-import proglog.consensus.Engine;
-import proglog.consensus.StateMachine;
 
 /// Lets the leaders on a node refuse commands for which there is no [DiskSpace], before they are in
 /// Raft's log. There they would wait for room, and a change of the catalogue would wait behind
@@ -43,26 +39,13 @@ final class DiskAdmission {
         return defaultLog.orElseThrow();
     }
 
-    /// `engine`, which replicates a named log.
-    Engine ofNamedLog(Engine engine) {
-        return new ForwardingEngine(engine) {
-            @Override
-            public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return new Guarded<>(engine.start(machine), false);
-            }
-        };
+    void started(Consensus<?> engine) {
+        defaultLog = Optional.of(engine);
     }
 
-    /// `engine`, which replicates the default log. Changes of the catalogue always pass.
-    Engine ofDefaultLog(Engine engine) {
-        return new ForwardingEngine(engine) {
-            @Override
-            public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                Consensus<R> raft = engine.start(machine);
-                defaultLog = Optional.of(raft);
-                return new Guarded<>(raft, true);
-            }
-        };
+    /// Why there is no room for any append.
+    Optional<String> obstacle() {
+        return disk.flatMap(DiskSpace::obstacle);
     }
 
     /// Runs `proposal` of a command of `bytes`, or fails with the reason why there is no room.
@@ -73,7 +56,7 @@ final class DiskAdmission {
                 && theirs < DiskSpace.PLENTY_BYTES
                 && (theirs < Math.max(bytes, DiskSpace.LEAST_BYTES)
                         || budget.getAndAdd(-bytes) <= 0)) {
-            return refused(disk.flatMap(DiskSpace::obstacle).orElse(OTHERS_ARE_FULL));
+            return refused(obstacle().orElse(OTHERS_ARE_FULL));
         }
         long room = disk.isPresent() ? disk.get().room() : DiskSpace.PLENTY_BYTES;
         if (room == DiskSpace.PLENTY_BYTES) {
@@ -95,29 +78,5 @@ final class DiskAdmission {
 
     private static <R> CompletableFuture<R> refused(String reason) {
         return CompletableFuture.failedFuture(new LogUnavailableException(reason));
-    }
-
-    private final class Guarded<R> extends ForwardingConsensus<R> {
-
-        private final Consensus<R> raft;
-        private final boolean isDefaultLog;
-
-        Guarded(Consensus<R> raft, boolean isDefaultLog) {
-            super(raft);
-            this.raft = raft;
-            this.isDefaultLog = isDefaultLog;
-        }
-
-        @Override
-        public CompletableFuture<R> propose(long term, Bytes command) {
-            return isDefaultLog && Catalogue.isChange(command)
-                    ? raft.propose(term, command)
-                    : admit(command.length(), isDefaultLog, () -> raft.propose(term, command));
-        }
-
-        @Override
-        public Optional<String> obstacle() {
-            return raft.obstacle().or(() -> disk.flatMap(DiskSpace::obstacle));
-        }
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import proglog.Bytes;
 import proglog.CorruptLogException;
-import proglog.consensus.StateMachine;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
 import proglog.named.v1.CopyState;
@@ -20,9 +19,7 @@ import proglog.named.v1.Reseed;
 ///
 /// Its commands and its part of a snapshot stop a node of an earlier version, which would lose the
 /// catalogue.
-final class Catalogue extends Rider {
-
-    private static final int KIND = 3;
+final class Catalogue {
 
     private final Runnable onChange;
     // Both are written under this. Only the first is replicated state; the second is never older.
@@ -31,7 +28,6 @@ final class Catalogue extends Rider {
 
     /// @param onChange must not block
     Catalogue(Runnable onChange) {
-        super(KIND);
         this.onChange = onChange;
     }
 
@@ -54,12 +50,7 @@ final class Catalogue extends Rider {
     }
 
     static Bytes command(Change change) {
-        return command(KIND, change.toByteArray());
-    }
-
-    /// Whether `command` of the default log changes the catalogue.
-    static boolean isChange(Bytes command) {
-        return !command.isEmpty() && command.byteAt(0) == KIND;
+        return CommandKind.command(CommandKind.CATALOGUE, change.toByteArray());
     }
 
     /// The catalogue after `change`, which is the entry at `index`.
@@ -133,25 +124,20 @@ final class Catalogue extends Rider {
                 .reduce(all.getPlacement(), Math::max);
     }
 
-    /// The default log's state machine with this catalogue, which is empty then.
-    @Override
-    synchronized <R> StateMachine<R> beside(StateMachine<R> log) {
+    /// Forgets all logs, before the default log is applied from its beginning.
+    synchronized void clear() {
         applied = CatalogueState.getDefaultInstance();
         state = CatalogueState.getDefaultInstance();
-        return super.beside(log);
     }
 
-    @Override
     void apply(long index, ByteBuffer command) {
         change(after(applied, decode(command), index));
     }
 
-    @Override
     byte[] snapshot() {
         return applied.toByteArray();
     }
 
-    @Override
     void restore(byte[] snapshot) throws IOException {
         change(CatalogueState.parseFrom(snapshot));
     }

@@ -66,7 +66,7 @@ public final class NamedLogs implements AutoCloseable {
 
     /// The default log's `engine`, which then also replicates the catalogue of named logs.
     public Engine around(Engine engine) {
-        return admission.ofDefaultLog(ForwardingEngine.with(catalogue, engine));
+        return new DefaultLogState(catalogue, admission).around(engine);
     }
 
     /// Begins to keep the copies that belong on this node, at most `maxCopies`. Returns the service

@@ -77,16 +77,11 @@ final class Replica implements AutoCloseable {
             ConsensusConfig config = node.config(state, copy);
             PeerNetwork group =
                     parts.add(node.network().group(Assignments.group(state)), PeerNetwork::close);
-            AppendCondition engine = new AppendCondition(node.engines().engine(config, group));
-            ReplicaState partition = new ReplicaState(state);
-            GroupStore.State groups = new GroupStore.State(); // empty, but in one log
+            ReplicaState partition = new ReplicaState(state, node.admission());
             ReplicatedLog log =
                     parts.add(
                             ReplicatedLog.join(
-                                    node.admission()
-                                            .ofNamedLog(
-                                                    ForwardingEngine.with(
-                                                            groups, partition.around(engine))),
+                                    partition.around(node.engines().engine(config, group)),
                                     group,
                                     ReplicatedLogConfig.of(config.self(), config.directory())
                                             .withTelemetry(node.telemetry())),
@@ -104,8 +99,8 @@ final class Replica implements AutoCloseable {
                             state,
                             copy.getTicket(),
                             new Partition(log, partition, node.telemetry()),
-                            new GroupStore(log.consensus(), groups),
-                            engine.started(),
+                            new GroupStore(log.consensus(), partition.groups()),
+                            partition.engine(),
                             parts);
             for (Values values : Values.values()) {
                 opened.serve(

@@ -5,102 +5,162 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import proglog.Bytes;
 import proglog.OffsetRange;
-import proglog.consensus.BatchCommand;
+import proglog.consensus.BatchView;
 import proglog.consensus.CommandLog;
 import proglog.consensus.Consensus;
-import proglog.consensus.Engine;
-import proglog.consensus.StateMachine;
+import proglog.consensus.LogExtension;
 import proglog.named.v1.LogState;
 
-/// What every copy of a log knows beside its records: the [Sequences] of Kafka's producers, and a
-/// [TimeIndex]. Both follow from the batches, so it has no commands. For many threads.
+/// All that a replica of a named log replicates beside its records, and the checks that its leader
+/// makes before a proposal. For many threads.
+///
+/// The [Sequences] of Kafka's producers and the [TimeIndex] follow from the batches. The consumer
+/// groups have commands of their own, and are empty in all logs but one. [CommandKind] lists the
+/// commands and sections.
 ///
 /// ```text
-///   snapshot: | the latest producers | time index | all producers, with their times |
+///   snapshot:  | section 4 | section 6: the groups | the log's own state |
+///   section 4: | the latest producers | time index | all producers, with their times |
 /// ```
 ///
-/// Earlier versions neither write nor read the last part.
-final class ReplicaState extends Rider {
-
-    private static final int KIND = 4;
+/// Earlier versions read section 4 only up to the time index.
+///
+/// It has no lock. Each part has its own, and holds it neither while it calls another part nor
+/// while it calls Raft: a proposal may wait for the thread that applies.
+final class ReplicaState implements LogExtension {
 
     // Kafka's port cuts a huge batch into parts, of which all but the last weigh more than this.
     private static final long PART_WEIGHT = 6 << 20;
     private static final long RECORD_WEIGHT = 64;
 
+    private final DiskAdmission disk;
     private final Sequences sequences;
     private final History history;
+    private final ProposedEnd end = new ProposedEnd();
     private final TimeIndex times = new TimeIndex(this::firstIndex);
+    private final GroupStore.State groups = new GroupStore.State();
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
-    private volatile Optional<CommandLog> entries = Optional.empty(); // set once it is started
+    private volatile Optional<Consensus<?>> engine = Optional.empty(); // set once, by started
 
-    ReplicaState(LogState log) {
-        super(KIND);
+    ReplicaState(LogState log, DiskAdmission disk) {
+        this.disk = disk;
         this.sequences = new Sequences(log);
         this.history = History.of(log);
     }
 
-    /// `engine`, which then keeps this state, and whose leader checks the [Stamp] of each batch.
-    Engine around(Engine engine) {
-        return new ForwardingEngine(engine) {
-            @Override
-            public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                Consensus<R> raft = engine.start(beside(machine));
-                entries = raft.commands();
-                return new ForwardingConsensus<>(raft) {
-                    @Override
-                    @SuppressWarnings("unchecked") // the result of a log's command is a range
-                    public CompletableFuture<R> propose(long term, Bytes command) {
-                        int records = machine.measure(command).records();
-                        if (records == 0) {
-                            return raft.propose(term, command);
-                        }
-                        BatchCommand batch = BatchCommand.decode(command);
-                        Optional<Stamp> stamp = stamp(batch);
-                        if (stamp.isEmpty() || stamp.get().producer() < 0) {
-                            return raft.propose(term, command);
-                        }
-                        Consensus<OffsetRange> log = (Consensus<OffsetRange>) raft;
-                        return (CompletableFuture<R>)
-                                sequences.propose(
-                                        term,
-                                        stamp.get(),
-                                        records,
-                                        TimeUnit.NANOSECONDS.toMillis(batch.timeNanos()),
-                                        () -> log.propose(term, command));
-                    }
-                };
-            }
-        };
-    }
-
-    private static Optional<Stamp> stamp(BatchCommand batch) {
-        return Stamp.in(batch.valuesFrom(0).next());
-    }
-
-    private long firstIndex() {
-        return entries.map(CommandLog::firstIndex).orElse(0L);
+    @Override
+    public boolean owns(byte kind) {
+        return kind == CommandKind.PARTITION || kind == CommandKind.GROUPS;
     }
 
     @Override
-    void applied(long index, Bytes command, OffsetRange offsets) {
-        BatchCommand batch = BatchCommand.decode(command);
-        Optional<Stamp> stamp = stamp(batch);
-        long appended = TimeUnit.NANOSECONDS.toMillis(batch.timeNanos());
-        sequences.expire(appended);
-        if (stamp.isPresent() && stamp.get().producer() >= 0) {
-            long weight = command.length() + RECORD_WEIGHT * offsets.size();
-            sequences.applied(stamp.get(), offsets, appended, weight >= PART_WEIGHT);
+    public void started(Consensus<?> started) {
+        engine = Optional.of(started);
+    }
+
+    @Override
+    public CompletableFuture<OffsetRange> admit(
+            long term, Bytes command, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
+        return disk.admit(
+                command.length(),
+                false,
+                () ->
+                        BatchView.of(command)
+                                .map(batch -> admitBatch(term, batch, () -> propose.apply(command)))
+                                .orElseGet(() -> propose.apply(command)));
+    }
+
+    private CompletableFuture<OffsetRange> admitBatch(
+            long term, BatchView batch, Supplier<CompletableFuture<OffsetRange>> propose) {
+        Supplier<CompletableFuture<OffsetRange>> counted =
+                () -> end.propose(term, batch.count(), propose);
+        return switch (BatchHeader.Codec.read(batch.first())) {
+            case Stamp stamp when stamp.producer() >= 0 ->
+                    sequences.propose(term, stamp, batch.count(), batch.timeMillis(), counted);
+            case BatchHeader.ExpectedEnd expected -> {
+                end.require(term, expected.offset(), engine().commands().orElseThrow());
+                yield counted.get();
+            }
+            case Stamp _, BatchHeader.None _ -> counted.get();
+        };
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return disk.obstacle();
+    }
+
+    @Override
+    public void apply(long index, Bytes command) {
+        groups.apply(CommandKind.content(command));
+    }
+
+    @Override
+    public void applied(long index, Bytes command, OffsetRange offsets) {
+        BatchView batch = BatchView.of(command).orElseThrow();
+        long latest = batch.timeMillis();
+        end.applied(index, batch.count());
+        sequences.expire(batch.timeMillis());
+        if (BatchHeader.Codec.read(batch.first()) instanceof Stamp stamp) {
+            latest = stamp.latest();
+            if (stamp.producer() >= 0) {
+                long weight = command.length() + RECORD_WEIGHT * offsets.size();
+                sequences.applied(stamp, offsets, batch.timeMillis(), weight >= PART_WEIGHT);
+            }
         }
-        times.add(index, offsets, command.length(), stamp.map(Stamp::latest).orElse(appended));
+        times.add(index, offsets, command.length(), latest);
         wake();
+    }
+
+    @Override
+    public SortedMap<Byte, byte[]> snapshot() throws IOException {
+        ByteArrayOutputStream partition = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(partition);
+        sequences.writeLatestTo(out);
+        times.writeTo(out);
+        sequences.writeTo(out);
+        return new TreeMap<>(
+                Map.of(
+                        CommandKind.PARTITION,
+                        partition.toByteArray(),
+                        CommandKind.GROUPS,
+                        groups.snapshot()));
+    }
+
+    @Override
+    public void restore(Map<Byte, byte[]> sections) throws IOException {
+        groups.restore(sections.getOrDefault(CommandKind.GROUPS, new byte[0]));
+        DataInputStream in =
+                new DataInputStream(
+                        new ByteArrayInputStream(
+                                sections.getOrDefault(CommandKind.PARTITION, new byte[0])));
+        if (in.available() > 0) {
+            sequences.readLatestFrom(in);
+            times.readFrom(in);
+        }
+        if (in.available() > 0) {
+            sequences.readFrom(in);
+        }
+    }
+
+    /// The consensus of the engine, whose proposals are not checked.
+    Consensus<?> engine() {
+        return engine.orElseThrow();
+    }
+
+    private long firstIndex() {
+        return engine.flatMap(Consensus::commands).map(CommandLog::firstIndex).orElse(0L);
     }
 
     Sequences sequences() {
@@ -115,6 +175,10 @@ final class ReplicaState extends Rider {
         return times;
     }
 
+    GroupStore.State groups() {
+        return groups;
+    }
+
     /// Those that [#wake] runs.
     Set<Runnable> watchers() {
         return watchers;
@@ -122,27 +186,5 @@ final class ReplicaState extends Rider {
 
     void wake() {
         watchers.forEach(Runnable::run);
-    }
-
-    @Override
-    byte[] snapshot() throws IOException {
-        ByteArrayOutputStream state = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(state);
-        sequences.writeLatestTo(out);
-        times.writeTo(out);
-        sequences.writeTo(out);
-        return state.toByteArray();
-    }
-
-    @Override
-    void restore(byte[] state) throws IOException {
-        if (state.length > 0) {
-            DataInputStream in = new DataInputStream(new ByteArrayInputStream(state));
-            sequences.readLatestFrom(in);
-            times.readFrom(in);
-            if (in.available() > 0) {
-                sequences.readFrom(in);
-            }
-        }
     }
 }

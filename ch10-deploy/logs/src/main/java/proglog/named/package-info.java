@@ -34,13 +34,13 @@
 /// [DiskAdmission] refuses appends early, as [DiskSpace] says.
 ///
 /// [LogsService] takes the calls of clients. It gives them to the copy on this node, or to another
-/// node ([ProxiedCall]). [EnvelopedLog] wraps values, and [AppendCondition] lets the leader refuse
-/// an append by the end of its log.
+/// node ([ProxiedCall]). [EnvelopedLog] wraps values, and a [BatchHeader] tells the leader what to
+/// check before it proposes a batch.
 ///
 /// [Topics] is what Kafka's port stands on: it takes logs for partitions, by their [LogNames]. What
-/// that port stores is kept here, as a [Rider] beside the records, so that every node can hold
-/// every copy: a [ReplicaState] in each log, and the [GroupStore] in a log of its own. The
-/// catalogue keeps the [History] of each log's recoveries, by which commits and consumers go back.
+/// that port stores is kept here, so that every node can hold every replica: each log has a
+/// [ReplicaState] beside its records, and the [GroupStore] has a log of its own. The catalogue
+/// keeps the [History] of each log's recoveries, by which commits and consumers go back.
 ///
 /// ## What it leaves out
 ///

@@ -26,7 +26,7 @@ record EnvelopedLog(CommitLog log, Values values) implements CommitLog {
             return Message.of(sent).toEnvelope();
         }
         var _ = Message.ofEnvelope(sent);
-        return Conditions.without(sent);
+        return BatchHeader.Codec.strip(sent);
     }
 
     private Batch stored(Batch batch) {

@@ -33,8 +33,6 @@ public final class GroupStore {
     /// How the name of a group's position begins, among those of a log's consumers.
     static final String PREFIX = "group:";
 
-    private static final int KIND = 6;
-
     private final Consensus<?> raft;
     private final State state;
 
@@ -61,7 +59,7 @@ public final class GroupStore {
 
     /// Replicates `change` as [Consensus#propose] does.
     public CompletableFuture<?> change(long term, Group change) {
-        return raft.propose(term, Rider.command(KIND, change.toByteArray()));
+        return raft.propose(term, CommandKind.command(CommandKind.GROUPS, change.toByteArray()));
     }
 
     /// The positions of the groups in `log`.
@@ -109,7 +107,7 @@ public final class GroupStore {
     }
 
     /// The replicated state. Most groups may be abandoned ones, so all are kept encoded.
-    static final class State extends Rider {
+    static final class State {
 
         private static final int BYTES_OF_A_GROUP =
                 112; // its entry, and the headers of its objects
@@ -118,10 +116,6 @@ public final class GroupStore {
         private final Map<String, byte[]> groups = new ConcurrentHashMap<>();
         private final Map<Long, Set<String>> committers = new ConcurrentHashMap<>(); // by log
         private volatile long bytes; // written by the thread that applies
-
-        State() {
-            super(KIND);
-        }
 
         private static Group decode(byte[] group) {
             return decode(ByteBuffer.wrap(group));
@@ -135,8 +129,7 @@ public final class GroupStore {
             }
         }
 
-        @Override
-        void apply(long index, ByteBuffer command) {
+        void apply(ByteBuffer command) {
             Group change = decode(command);
             Optional<Group> before =
                     Optional.ofNullable(groups.get(change.getName())).map(State::decode);
@@ -181,7 +174,6 @@ public final class GroupStore {
                     .orElse(0);
         }
 
-        @Override
         byte[] snapshot() throws IOException {
             int size =
                     groups.values().stream()
@@ -195,7 +187,6 @@ public final class GroupStore {
             return all;
         }
 
-        @Override
         void restore(byte[] all) throws IOException {
             groups.clear();
             committers.clear();

@@ -4,7 +4,6 @@ import proglog.grpc.RejectedException;
 
 /// A reason for which a leader rejects a batch. Nodes of an earlier version send and match only the
 /// text, so neither the code nor the text may change. Immutable.
-
 record Rejection(String code, String text) {
 
     static final Rejection UNEXPECTED_END =

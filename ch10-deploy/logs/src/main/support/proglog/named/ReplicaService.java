@@ -55,7 +55,8 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
                     "AppendIf needs an offset, a request_id other than 0, and at most %s values"
                             .formatted(MAX_VALUES));
         }
-        Bytes condition = AppendCondition.of(request.getEnd(), request.getRequestId());
+        BatchHeader condition =
+                new BatchHeader.ExpectedEnd(request.getEnd(), request.getRequestId());
         Batch batch = batch(request, condition);
         do {
             Optional<AppendIfResponse> answer =
@@ -67,11 +68,14 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
         throw new LogUnavailableException("the leader does not know yet where the log ends");
     }
 
-    private Batch batch(AppendIfRequest request, Bytes condition) {
+    private Batch batch(AppendIfRequest request, BatchHeader condition) {
         List<Bytes> envelopes = new ArrayList<>();
         for (ByteString sent : request.getValuesList()) {
             Bytes envelope = EnvelopedLog.stored(Bytes.wrap(sent.toByteArray()), values);
-            envelopes.add(envelopes.isEmpty() ? Conditions.with(condition, envelope) : envelope);
+            envelopes.add(
+                    envelopes.isEmpty()
+                            ? BatchHeader.Codec.prepend(condition, envelope)
+                            : envelope);
         }
         return Batch.of(envelopes);
     }
@@ -89,11 +93,11 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
 
     // Empty if the log does end there.
     private Optional<AppendIfResponse> explain(
-            AppendIfRequest request, Bytes condition, Deadline deadline) {
+            AppendIfRequest request, BatchHeader condition, Deadline deadline) {
         try {
             Bytes there = log.read(request.getEnd(), Consistency.LINEARIZABLE, deadline).value();
             return Optional.of(
-                    AppendCondition.in(there).equals(Optional.of(condition))
+                    BatchHeader.Codec.read(there).equals(condition)
                             ? appended(request.getEnd() + request.getValuesCount())
                             : refused(log.offsets()));
         } catch (OffsetOutOfRangeException outside) {

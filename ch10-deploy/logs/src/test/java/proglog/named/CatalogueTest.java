@@ -27,7 +27,8 @@ final class CatalogueTest {
 
     private final Catalogue catalogue = new Catalogue(() -> {});
     private final DefaultLog log = new DefaultLog();
-    private final StateMachine<OffsetRange> machine = catalogue.beside(log);
+    private final StateMachine<OffsetRange> machine =
+            new DefaultLogState(catalogue, new DiskAdmission()).beside(log);
 
     private static final class DefaultLog implements StateMachine<OffsetRange> {
 
@@ -97,7 +98,9 @@ final class CatalogueTest {
 
         Catalogue restored = new Catalogue(() -> {});
         log.state = new byte[0];
-        restored.beside(log).restore(new ByteArrayInputStream(stored));
+        new DefaultLogState(restored, new DiskAdmission())
+                .beside(log)
+                .restore(new ByteArrayInputStream(stored));
 
         assertThat(restored.state()).isEqualTo(catalogue.state());
         assertThat(log.state).containsExactly(1, 2);

@@ -1,0 +1,30 @@
+package proglog.named;
+
+import java.nio.ByteBuffer;
+import proglog.Bytes;
+
+/// The first bytes of all commands, and of the sections of snapshots. A number is never used again.
+///
+/// | byte | in | command | section |
+/// |---|---|---|---|
+/// | 1 | chapter 8 | a batch of values | the log's own state, without positions |
+/// | 2 | chapter 8 | a consumer's position | the log's own state |
+/// | 3 | the default log | a change of the [Catalogue] | the catalogue |
+/// | 4 | a named log | | producers and times, in [ReplicaState] |
+/// | 6 | `kafka:groups` | a change of a group | the [GroupStore] |
+final class CommandKind {
+
+    static final byte CATALOGUE = 3;
+    static final byte PARTITION = 4;
+    static final byte GROUPS = 6;
+
+    private CommandKind() {}
+
+    static Bytes command(byte kind, byte[] content) {
+        return Bytes.wrap(ByteBuffer.allocate(1 + content.length).put(kind).put(content).array());
+    }
+
+    static ByteBuffer content(Bytes command) {
+        return command.slice(1, command.length() - 1).asByteBuffer();
+    }
+}

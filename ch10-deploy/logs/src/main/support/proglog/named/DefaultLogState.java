@@ -1,0 +1,64 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import proglog.Bytes;
+import proglog.OffsetRange;
+import proglog.consensus.Consensus;
+import proglog.consensus.LogExtension;
+import proglog.consensus.StateMachine;
+
+/// What the default log replicates beside its records: the [Catalogue]. For many threads.
+record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogExtension {
+
+    @Override
+    public boolean owns(byte kind) {
+        return kind == CommandKind.CATALOGUE;
+    }
+
+    // A node that has repaired its files starts its engine again.
+    @Override
+    public StateMachine<OffsetRange> beside(StateMachine<OffsetRange> log) {
+        catalogue.clear();
+        return LogExtension.super.beside(log);
+    }
+
+    @Override
+    public void started(Consensus<?> engine) {
+        disk.started(engine);
+    }
+
+    // A change of the catalogue always passes: it may be the one that frees the disk.
+    @Override
+    public CompletableFuture<OffsetRange> admit(
+            long term, Bytes command, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
+        return !command.isEmpty() && owns(command.byteAt(0))
+                ? propose.apply(command)
+                : disk.admit(command.length(), true, () -> propose.apply(command));
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return disk.obstacle();
+    }
+
+    @Override
+    public void apply(long index, Bytes command) {
+        catalogue.apply(index, CommandKind.content(command));
+    }
+
+    @Override
+    public SortedMap<Byte, byte[]> snapshot() {
+        return new TreeMap<>(Map.of(CommandKind.CATALOGUE, catalogue.snapshot()));
+    }
+
+    @Override
+    public void restore(Map<Byte, byte[]> sections) throws IOException {
+        catalogue.restore(sections.getOrDefault(CommandKind.CATALOGUE, new byte[0]));
+    }
+}
