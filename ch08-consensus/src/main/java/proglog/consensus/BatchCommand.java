@@ -20,11 +20,13 @@ import proglog.Task;
 ///        +--------+----------+----------+------------+--------+-----------------+--------+
 /// ```
 ///
-/// Numbers are big-endian.
+/// Numbers are big-endian. A packed batch has other bytes after its count: see [BatchView].
 public final class BatchCommand {
 
     /// The first byte of a batch. A new format needs an unused number: 2 is a `PositionCommand`.
     static final byte VERSION = 1;
+
+    static final byte PACKED = 5;
 
     private static final int PRODUCER = 1;
     private static final int SEQUENCE = 9;
@@ -74,6 +76,10 @@ public final class BatchCommand {
 
     /// Decodes a command. The values share its array.
     public static BatchCommand decode(Bytes command) {
+        if (command.length() > LENGTHS && command.byteAt(0) == PACKED) {
+            ByteBuffer header = command.asByteBuffer();
+            return new BatchCommand(command, header, header.getInt(COUNT));
+        }
         if (command.isEmpty() || command.byteAt(0) != VERSION) {
             throw new CorruptLogException(
                     "a command of version %s; only version %s can be read"

@@ -95,7 +95,7 @@ public final class ReplicatedLog implements CommitLog {
         Forwarding forwarding = new Forwarding(network, traces);
         AppliedRecords records =
                 engine.lendsLog()
-                        ? new RaftLogReader()
+                        ? new RaftLogReader(ExtendedEngine.extensionOf(engine))
                         : CopiedRecords.open(
                                 config.copies(),
                                 engine.copies(),

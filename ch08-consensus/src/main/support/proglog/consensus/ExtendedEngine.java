@@ -16,6 +16,13 @@ import proglog.storage.SegmentedLogConfig;
 /// versions of those classes run named logs, too.
 record ExtendedEngine(Engine engine, LogExtension extension) implements Engine {
 
+    /// The extension of `engine`, if it has one.
+    static Optional<LogExtension> extensionOf(Engine engine) {
+        return engine instanceof ExtendedEngine extended
+                ? Optional.of(extended.extension)
+                : Optional.empty();
+    }
+
     @Override
     @SuppressWarnings("unchecked") // the result of a log's command is a range
     public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {

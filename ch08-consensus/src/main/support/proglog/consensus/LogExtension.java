@@ -1,12 +1,14 @@
 package proglog.consensus;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import proglog.Bytes;
+import proglog.CorruptLogException;
 import proglog.OffsetRange;
 
 /// State that is replicated beside the records of a [ReplicatedLog], in the same Raft group, and
@@ -43,6 +45,12 @@ public interface LogExtension {
 
     /// Sees a batch that the log has applied.
     default void applied(long index, Bytes command, OffsetRange offsets) {}
+
+    /// The values of a batch that [#admit] has [packed][BatchView#pack], from the one at `from` on:
+    /// at least one, and as many as fit into a few megabytes.
+    default List<Bytes> unpack(Bytes packed, int from) {
+        throw new CorruptLogException("a batch is packed, and this log packs none");
+    }
 
     /// The sections of a snapshot, by kind. Empty ones are not stored.
     SortedMap<Byte, byte[]> snapshot() throws IOException;

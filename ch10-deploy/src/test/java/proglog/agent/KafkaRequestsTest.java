@@ -1,5 +1,6 @@
 package proglog.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -17,12 +20,20 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import proglog.loadbalance.Message;
+import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
 
 /// Single requests to Kafka's port. They follow no change of leader, so the cluster has one node.
@@ -70,6 +81,66 @@ final class KafkaRequestsTest {
         }
         assertThat(TestLogs.values(root.log("orders")))
                 .isEqualTo(IntStream.range(0, 30).mapToObj(String::valueOf).toList());
+    }
+
+    private static MemoryRecords batch(CompressionType type, Stream<String> values) {
+        return MemoryRecords.withRecords(
+                Compression.of(type).build(),
+                values.map(value -> new SimpleRecord(7, value.getBytes(UTF_8)))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fetchesBatchesAsTheyWereSentBesideTheRecordsOfOurClient(CompressionType type)
+            throws Exception {
+        String topic = type.name;
+        NamedLog log = root.logs().create(topic);
+        MemoryRecords sent = batch(type, Stream.of("a", "b", "c"));
+        try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {
+            raw.produce(topic, sent);
+            assertThat(raw.produced()).isEqualTo("0");
+            log.appendIfEndsAt(3, List.of(Message.of("x"), Message.of("y")));
+            raw.produce(topic, sent);
+            assertThat(raw.produced()).isEqualTo("5");
+
+            List<RecordBatch> fromTheMiddle = raw.fetch(topic, 1, 10_000, 12);
+            assertThat(fromTheMiddle).map(RecordBatch::baseOffset).containsExactly(0L, 3L, 5L);
+            assertThat(fromTheMiddle.getLast().checksum()).isEqualTo(sent.firstBatch().checksum());
+            assertThat(raw.fetch(topic, 0, 1, 12))
+                    .as("without room")
+                    .map(RecordBatch::nextOffset)
+                    .containsExactly(3L);
+            assertThat(raw.fetch(topic, 3, 1, 12))
+                    .as("without room")
+                    .map(RecordBatch::nextOffset)
+                    .containsExactly(4L);
+            assertThat(raw.fetch(topic, 5, 10_000, 4))
+                    .as("before the protocol had zstd")
+                    .map(RecordBatch::compressionType)
+                    .containsExactly(type == CompressionType.ZSTD ? CompressionType.NONE : type);
+        }
+        assertThat(TestLogs.values(log)).containsExactly("a", "b", "c", "x", "y", "a", "b", "c");
+        assertThat(log.read(6).message()).isEqualTo(Message.of("b"));
+    }
+
+    @Test
+    void storesAHugeBatchAsOneAndOurClientReadsAllOfIt() throws Exception {
+        NamedLog log = root.logs().create("huge");
+        List<String> values = IntStream.range(0, 30).mapToObj(String::valueOf).toList();
+        try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {
+            raw.produce(
+                    "huge",
+                    batch(
+                            CompressionType.ZSTD,
+                            values.stream().map(value -> value + " ".repeat(1 << 20))));
+
+            assertThat(raw.produced()).isEqualTo("0");
+            assertThat(raw.fetch("huge", 29, 1 << 20, 12))
+                    .map(RecordBatch::countOrNull)
+                    .containsExactly(30);
+        }
+        assertThat(TestLogs.values(log)).map(String::strip).isEqualTo(values);
     }
 
     @Test

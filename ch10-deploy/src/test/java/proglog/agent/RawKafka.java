@@ -8,11 +8,14 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -20,6 +23,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
@@ -125,6 +129,25 @@ final class RawKafka implements AutoCloseable {
         return result.errorCode() == 0
                 ? String.valueOf(result.baseOffset())
                 : Errors.forCode(result.errorCode()).name();
+    }
+
+    /// The batches of the first partition of `topic`, from `offset` on.
+    List<RecordBatch> fetch(String topic, long offset, int bytes, int version) throws IOException {
+        var partition =
+                new FetchRequestData.FetchPartition()
+                        .setFetchOffset(offset)
+                        .setPartitionMaxBytes(bytes);
+        var asked =
+                new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(partition));
+        var response =
+                (FetchResponseData)
+                        call(new FetchRequestData().setTopics(List.of(asked)), version).data();
+        List<RecordBatch> batches = new ArrayList<>();
+        ((MemoryRecords) response.responses().getFirst().partitions().getFirst().records())
+                .batches()
+                .forEach(batches::add);
+        batches.forEach(RecordBatch::ensureValid);
+        return batches;
     }
 
     /// Whether the node closes the connection without another answer.

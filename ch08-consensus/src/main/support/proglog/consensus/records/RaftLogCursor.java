@@ -2,12 +2,14 @@ package proglog.consensus.records;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
+import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
-import proglog.consensus.BatchCommand;
 import proglog.consensus.CommandLog;
+import proglog.consensus.LogExtension;
 import proglog.consensus.StoredEntry;
 
 /// Follows the records in an engine's log. For one thread only.
@@ -16,13 +18,17 @@ final class RaftLogCursor implements LogCursor {
     private final CommandLog log;
     private final AppliedRecords records;
 
+    private final Optional<LogExtension> extension;
     private long offset; // of the next record
     private long epoch; // of the entries being read
     private Optional<CommandLog.Entries> entries = Optional.empty();
-    private Optional<BatchCommand.Values> values = Optional.empty();
+    private Supplier<Bytes> values = () -> Bytes.EMPTY;
+    private long valuesEnd; // the offset after the last of them
     private Instant time = Instant.EPOCH; // of the values
 
-    RaftLogCursor(CommandLog log, AppliedRecords records, long offset) {
+    RaftLogCursor(
+            CommandLog log, AppliedRecords records, Optional<LogExtension> extension, long offset) {
+        this.extension = extension;
         this.log = log;
         this.records = records;
         this.offset = offset;
@@ -31,16 +37,17 @@ final class RaftLogCursor implements LogCursor {
     @Override
     public LogRecord next() throws InterruptedException {
         records.mark().awaitReadable(offset);
-        BatchCommand.Values from =
-                values.isPresent() && values.get().hasNext() ? values.get() : more();
-        return new LogRecord(offset++, time, from.next());
+        if (offset >= valuesEnd) {
+            more();
+        }
+        return new LogRecord(offset++, time, values.get());
     }
 
     // Raft may replace entries that this cursor has read ahead. The epoch changes before the new
     // ones become readable, so after a change the cursor reads them again.
-    private BatchCommand.Values more() {
+    private void more() {
         try {
-            return begin(PlacedBatch.holding(offset, nextEntry()));
+            begin(nextEntry());
         } catch (OffsetOutOfRangeException _) { // the index: retention has deleted it meanwhile
             throw new OffsetOutOfRangeException(offset, records.offsets());
         }
@@ -72,12 +79,14 @@ final class RaftLogCursor implements LogCursor {
         entries = Optional.of(log.from(log.indexOf(offset)));
     }
 
-    private BatchCommand.Values begin(PlacedBatch batch) {
+    private void begin(StoredEntry entry) {
+        PlacedBatch batch = PlacedBatch.holding(offset, entry, extension);
         time = batch.time();
-        BatchCommand.Values all =
-                batch.batch().valuesFrom((int) (offset - batch.offsets().first()));
-        values = Optional.of(all);
-        return all;
+        values = batch.valuesFrom(offset);
+        valuesEnd = batch.offsets().next();
+        if (valuesEnd < entry.firstOffset() + entry.records()) {
+            close(); // the next values are in the same entry
+        }
     }
 
     @Override

@@ -12,12 +12,14 @@ import proglog.OffsetRange;
 import proglog.consensus.BatchCommand;
 import proglog.consensus.CommandLog;
 import proglog.consensus.Consensus;
+import proglog.consensus.LogExtension;
 import proglog.consensus.ReadableOffsets;
 import proglog.storage.SegmentInfo;
 
 /// Reads records from the engine's log, so that they are stored once. For many threads.
 public final class RaftLogReader implements AppliedRecords {
 
+    private final Optional<LogExtension> extension;
     private final ReadableOffsets readable = new ReadableOffsets(this::stored);
     private volatile Optional<CommandLog> commands = Optional.empty(); // set once, by attach
     private volatile First first = new First(-1, -1, 0); // any thread may replace it
@@ -27,6 +29,16 @@ public final class RaftLogReader implements AppliedRecords {
 
     // The offset of the log's first record, which is looked up when the first entry has changed.
     private record First(long epoch, long index, long offset) {}
+
+    /// For a log without an extension.
+    public RaftLogReader() {
+        this(Optional.empty());
+    }
+
+    /// `extension` unpacks the batches that it has packed.
+    public RaftLogReader(Optional<LogExtension> extension) {
+        this.extension = extension;
+    }
 
     @Override
     public void attach(Consensus<?> consensus) {
@@ -80,7 +92,7 @@ public final class RaftLogReader implements AppliedRecords {
     private PlacedBatch find(long offset) {
         CommandLog log = commands();
         try {
-            return PlacedBatch.holding(offset, log.read(log.indexOf(offset)));
+            return PlacedBatch.holding(offset, log.read(log.indexOf(offset)), extension);
         } catch (OffsetOutOfRangeException _) { // the index: retention has deleted it meanwhile
             throw new OffsetOutOfRangeException(offset, offsets());
         }
@@ -158,7 +170,7 @@ public final class RaftLogReader implements AppliedRecords {
         if (offset < range.first()) {
             throw new OffsetOutOfRangeException(offset, range);
         }
-        return new RaftLogCursor(commands(), this, offset);
+        return new RaftLogCursor(commands(), this, extension, offset);
     }
 
     @Override

@@ -25,11 +25,6 @@ final class Limits {
     /// Of a batch as it is sent.
     static final int BATCH_BYTES = 8 << 20;
 
-    /// Of a batch and of one record, when they are decompressed.
-    static final int UNPACKED_BYTES = 1 << 30;
-
-    static final int RECORD_BYTES = 16 << 20;
-    static final int HEADERS_OF_A_RECORD = 10_000;
     static final int FETCH_BYTES = 4 << 20;
 
     /// A request or an answer up to this size needs no budget: a heartbeat must not wait.

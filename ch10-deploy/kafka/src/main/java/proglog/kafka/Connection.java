@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,9 +41,6 @@ final class Connection implements FrameReader.Receiver {
 
     private static final Logger logger = LoggerFactory.getLogger(Connection.class);
     private static final Duration POLL_PERIOD = Duration.ofMillis(50);
-
-    /// What its last fetch has read for the next.
-    Optional<ReadAhead> ahead = Optional.empty();
 
     private final Client client;
     private final Channel channel;
@@ -245,11 +241,6 @@ final class Connection implements FrameReader.Receiver {
         }
     }
 
-    /// Waits for the appends that were begun, each of which has a time limit.
-    void finishSteps() {
-        var _ = waitFor(steps::isEmpty, Deadline.never());
-    }
-
     private boolean waitFor(BooleanSupplier condition, Deadline deadline) {
         while (!condition.getAsBoolean()) {
             if (isStepDue()) {
@@ -265,7 +256,7 @@ final class Connection implements FrameReader.Receiver {
 
     /// Waits for something that other connections hold, until `isTaken` says that this one has it.
     /// `check` runs meanwhile, and may end the wait with an exception.
-    void acquire(BooleanSupplier isTaken, Runnable check) {
+    private void acquire(BooleanSupplier isTaken, Runnable check) {
         Deadline patience = Deadline.after(Limits.PATIENCE);
         for (Duration wait = Duration.ZERO;
                 !waitFor(isTaken, patience.atMost(wait));
@@ -273,8 +264,8 @@ final class Connection implements FrameReader.Receiver {
             check.run();
             if (patience.hasPassed()) {
                 throw new IllegalStateException(
-                        ("the node is overloaded: a request has waited %s s for memory or for its"
-                                        + " partition; send less, or give the node more heap")
+                        ("the node is overloaded: a request has waited %s s for memory; send less,"
+                             + " or give the node more heap")
                                 .formatted(Limits.PATIENCE.toSeconds()));
             }
         }

@@ -28,7 +28,8 @@ import proglog.security.Action;
 /// @param budget for records from their reading until they are sent
 record FetchApi(Topics topics, MemoryPool budget) {
 
-    private static final int COPIES = 2; // as read, and as packed or sent
+    private static final int COPIES = 2; // as read, and as sent
+    private static final short ZSTD_VERSION = 10;
     private static final int MIN_ROOM = 32 << 10;
     private static final int PARTS_OF_FREE = 8; // of which a response gets one
 
@@ -37,12 +38,14 @@ record FetchApi(Topics topics, MemoryPool budget) {
 
         private final String topic;
         private final FetchPartition asked;
+        private final boolean readsZstd;
         private final PartitionData result;
         private Optional<Partition> partition = Optional.empty(); // empty after an error
         private long counted; // the records up to this offset have `waiting` bytes
         private long waiting;
 
-        PartitionFetch(String topic, FetchPartition asked) {
+        PartitionFetch(String topic, FetchPartition asked, short version) {
+            this.readsZstd = version >= ZSTD_VERSION;
             this.topic = topic;
             this.asked = asked;
             this.counted = asked.fetchOffset();
@@ -96,50 +99,29 @@ record FetchApi(Topics topics, MemoryPool budget) {
             if (counted < end && enough == 1) {
                 waiting = 1;
             } else if (counted < end && waiting < most) {
-                var _ =
-                        FetchedRecords.find(
-                                log,
-                                new OffsetRange(counted, end),
-                                record -> {
-                                    waiting += record.value().length();
-                                    return waiting >= most;
-                                });
+                FetchedRecords more =
+                        records(new OffsetRange(counted, end), (int) (most - waiting), true);
+                waiting =
+                        Math.max(
+                                waiting + more.sizeInBytes(),
+                                counted + more.count() < end ? most : 0);
                 counted = end;
             }
         }
 
-        void read(ReplicatedLog log, int room, boolean isFirst, Optional<ReadAhead> ahead) {
+        void read(ReplicatedLog log, int room, boolean isFirst) {
             OffsetRange unread = unread(log);
             int most = Math.min(room, asked.partitionMaxBytes());
             if (!unread.isEmpty() && (room > 0 || isFirst)) {
-                result.setRecords(
-                        ahead.flatMap(kept -> kept.take(log, unread.first(), most))
-                                .orElseGet(() ->
-                                        FetchedRecords.read(log, unread, most, isFirst)
-                                                .pack(epoch())));
+                result.setRecords(records(unread, most, isFirst));
             }
         }
 
-        /// The records that did not fit into its result.
-        OffsetRange left() {
-            MemoryRecords sent = (MemoryRecords) result.records();
-            return sent.sizeInBytes() == 0
-                    ? new OffsetRange(0, 0)
-                    : new OffsetRange(sent.firstBatch().nextOffset(), result.highWatermark());
-        }
-
-        // Only a full batch is kept: any other may grow until it is fetched.
-        void readAhead(ReplicatedLog log, ReadAhead ahead) {
-            MemoryRecords batch =
-                    FetchedRecords.read(log, left(), asked.partitionMaxBytes(), false)
-                            .pack(epoch());
-            if (batch.sizeInBytes() > 0 && batch.firstBatch().nextOffset() < left().next()) {
-                ahead.add(log, batch);
-            }
-        }
-
-        private int epoch() {
-            return partition.orElseThrow().history().epoch();
+        private FetchedRecords records(OffsetRange offsets, int bytes, boolean takesOne) {
+            return FetchedRecords.read(
+                    partition.orElseThrow(),
+                    offsets,
+                    new FetchedRecords.Room(bytes, takesOne, readsZstd));
         }
 
         void ifOpen(Consumer<ReplicatedLog> work) {
@@ -160,7 +142,8 @@ record FetchApi(Topics topics, MemoryPool budget) {
             FetchableTopicResponse ofTopic = new FetchableTopicResponse().setTopic(topic.topic());
             answer.responses().add(ofTopic);
             for (FetchPartition partition : topic.partitions()) {
-                PartitionFetch place = new PartitionFetch(topic.topic(), partition);
+                PartitionFetch place =
+                        new PartitionFetch(topic.topic(), partition, request.version());
                 place.attempt(() -> place.open(connection.caller()));
                 ofTopic.partitions().add(place.result);
                 places.add(place);
@@ -168,17 +151,12 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
         awaitRecords(places, asked, connection);
         long wanted = wanted(places.stream().filter(place -> place.waiting > 0).toList());
-        connection.ahead.ifPresent(ReadAhead::release);
         // Responses shrink as memory runs short, until the buffers of their sockets take them
         // whole.
         long fair = Math.clamp(budget.free() / PARTS_OF_FREE, MIN_ROOM, Limits.FETCH_BYTES);
         int room = (int) Math.min(Math.clamp(asked.maxBytes(), 0, fair), wanted);
         connection.answer(
                 request, answer, request.version(), readWithinShare(places, room, connection));
-        connection.ahead.ifPresent(ReadAhead::close);
-        // With less room, the consumer asks for other partitions next.
-        connection.ahead =
-                room == wanted ? readAhead(places, connection.client()) : Optional.empty();
     }
 
     private static long wanted(List<PartitionFetch> places) {
@@ -187,31 +165,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
                 .sum();
     }
 
-    // It takes only memory that is free, and leaves a failure to the next fetch.
-    private Optional<ReadAhead> readAhead(List<PartitionFetch> places, Client client) {
-        List<PartitionFetch> behind =
-                places.stream().filter(place -> !place.left().isEmpty()).toList();
-        if (behind.isEmpty()) {
-            return Optional.empty();
-        }
-        MemoryPool.Share share = client.share(budget);
-        if (!share.tryGrow(COPIES * wanted(behind))) {
-            return Optional.empty();
-        }
-        ReadAhead ahead = new ReadAhead(share);
-        try {
-            for (PartitionFetch place : behind) {
-                var _ =
-                        KafkaErrors.ofPartition(
-                                () -> place.readAhead(place.partition.orElseThrow().log(), ahead));
-            }
-        } finally {
-            ahead.expire();
-        }
-        return Optional.of(ahead);
-    }
-
-    // A first record that is larger than `room` is read again, when there is memory to keep it.
+    // A first batch that is larger than `room` is read again, when there is memory to keep it.
     private MemoryPool.Share readWithinShare(
             List<PartitionFetch> places, int room, Connection connection) {
         for (int bytes = room; ; ) {
@@ -220,7 +174,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
                             connection.client().share(budget), (long) COPIES * bytes, () -> {});
             int kept = 0;
             try {
-                int sent = read(places, room, connection.ahead);
+                int sent = read(places, room);
                 if (sent <= bytes) {
                     kept = sent;
                     return share;
@@ -259,13 +213,13 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
     }
 
-    // The first record is sent even if it is too large, or its consumer would never get past it.
-    private static int read(List<PartitionFetch> places, int room, Optional<ReadAhead> ahead) {
+    // The first batch is sent even if it is too large, or its consumer would never get past it.
+    private static int read(List<PartitionFetch> places, int room) {
         int sent = 0;
         for (PartitionFetch place : places) {
             int before = sent;
             if (place.waiting > 0) {
-                place.ifOpen(log -> place.read(log, room - before, before == 0, ahead));
+                place.ifOpen(log -> place.read(log, room - before, before == 0));
             }
             sent += place.result.records().sizeInBytes();
         }

@@ -1,149 +1,172 @@
 package proglog.kafka;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
-import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecord;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.record.internal.RecordsSend;
 import proglog.Bytes;
-import proglog.CommitLog;
 import proglog.CorruptLogException;
-import proglog.LogCursor;
 import proglog.LogRecord;
-import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
-import proglog.logs.v1.Envelope;
+import proglog.consensus.BatchCommand;
+import proglog.consensus.BatchView;
+import proglog.consensus.CommandLog;
+import proglog.consensus.ReplicatedLog;
+import proglog.consensus.StoredEntry;
+import proglog.named.Partition;
 
-/// Records that follow each other in a log, on their way to a consumer. For one thread only.
-final class FetchedRecords {
+/// Batches that follow each other in a log, on their way to a consumer. For one thread only.
+///
+/// A Kafka batch stays in the array into which the log has read and checksummed it, until
+/// [#writeTo] copies it into the response. It is sent whole, and the consumer skips the records
+/// before its offset. Each run of envelopes becomes one batch.
+final class FetchedRecords implements BaseRecords {
 
-    private static final int VALUE = tag(Envelope.VALUE_FIELD_NUMBER);
-    private static final int KEY = tag(Envelope.KEY_FIELD_NUMBER);
-    private static final int HEADER = tag(Envelope.HEADERS_FIELD_NUMBER);
-    private static final int TIMESTAMP = Envelope.TIMESTAMP_MILLIS_FIELD_NUMBER << 3;
-    private static final int OVERHEAD =
-            DefaultRecord.MAX_RECORD_OVERHEAD + 3; // no key, value, headers
+    /// @param bytes how many the batches may have
+    /// @param takesOne whether the first batch or envelope is taken even if it is larger
+    /// @param readsZstd whether the consumer's version of the protocol allows that codec
+    record Room(int bytes, boolean takesOne, boolean readsZstd) {}
 
-    private final List<LogRecord> records = new ArrayList<>();
-    private int bytes = DefaultRecordBatch.RECORD_BATCH_OVERHEAD; // of their batch, at most
+    private record Piece(long offset, ByteBuffer bytes) {}
 
-    private FetchedRecords() {}
+    private final OffsetRange wanted;
+    private final Room room;
+    private final int epoch;
+    private final List<Piece> batches = new ArrayList<>();
+    private final List<LogRecord> run = new ArrayList<>();
+    private int bytes; // of the batches
+    private int runBytes; // at most
+    private long next;
 
-    /// The first of `offsets` in `log` that fit into `room` bytes.
-    ///
-    /// @param takesOne whether the first record is taken even if it does not fit
-    static FetchedRecords read(CommitLog log, OffsetRange offsets, int room, boolean takesOne) {
-        FetchedRecords fetched = new FetchedRecords();
-        var _ =
-                find(
-                        log,
-                        offsets,
-                        record -> {
-                            int more = size(record);
-                            if (fetched.bytes + more > room
-                                    && !(takesOne && fetched.records.isEmpty())) {
-                                return true;
-                            }
-                            fetched.records.add(record);
-                            fetched.bytes += more;
-                            return false;
-                        });
+    private FetchedRecords(OffsetRange wanted, Room room, int epoch) {
+        this.wanted = wanted;
+        this.room = room;
+        this.epoch = epoch;
+        this.next = wanted.first();
+    }
+
+    /// The first of `offsets`, which `partition` can read, that fit into `room`.
+    static FetchedRecords read(Partition partition, OffsetRange offsets, Room room) {
+        FetchedRecords fetched = new FetchedRecords(offsets, room, partition.history().epoch());
+        ReplicatedLog log = partition.log();
+        // A cursor decompresses, and reads from other replicas what is corrupt on this one.
+        if (!fetched.addEntries(log.consensus().commands().orElseThrow()) && fetched.count() == 0) {
+            var _ = Envelopes.find(log, offsets, record -> !fetched.addEnvelope(record));
+        }
+        fetched.endRun();
         return fetched;
     }
 
-    /// The first record among `offsets`, which `log` can read, that is `wanted`.
-    static Optional<LogRecord> find(
-            CommitLog log, OffsetRange offsets, Predicate<LogRecord> wanted) {
-        try (LogCursor cursor = log.follow(offsets.first())) {
-            for (long offset = offsets.first(); offset < offsets.next(); offset++) {
-                LogRecord record = cursor.next();
-                if (wanted.test(record)) {
-                    return Optional.of(record);
+    // False if it has stopped at an entry that cannot be sent as it is.
+    private boolean addEntries(CommandLog log) {
+        try (CommandLog.Entries entries = log.from(log.indexOf(next))) {
+            for (boolean hasRoom = true; hasRoom && next < wanted.next(); ) {
+                StoredEntry entry = entries.next();
+                if (entry.records() == 0) {
+                    continue;
                 }
-            }
-            return Optional.empty();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new LogUnavailableException("interrupted while reading");
-        }
-    }
-
-    /// How many bytes `record` takes in a batch, at most.
-    static int size(LogRecord record) {
-        return record.value().length() + OVERHEAD;
-    }
-
-    /// All as one batch. A consumer keeps its `epoch`, that of the log, with its position.
-    MemoryRecords pack(int epoch) {
-        if (records.isEmpty()) {
-            return MemoryRecords.EMPTY;
-        }
-        MemoryRecordsBuilder batch =
-                MemoryRecords.builder(
-                        ByteBuffer.allocate(bytes),
-                        RecordBatch.CURRENT_MAGIC_VALUE,
-                        Compression.NONE,
-                        TimestampType.CREATE_TIME,
-                        records.getFirst().offset(),
-                        RecordBatch.NO_TIMESTAMP,
-                        epoch);
-        records.forEach(record -> batch.append(opened(record)));
-        return batch.build();
-    }
-
-    /// What the envelope of `record` holds. The generated parser would copy the key and the value.
-    static SimpleRecord opened(LogRecord record) {
-        Bytes envelope = record.value();
-        CodedInputStream in = envelope.shareWith(CodedInputStream::newInstance);
-        ByteBuffer key = null;
-        ByteBuffer value = null;
-        List<Header> headers = new ArrayList<>();
-        long timestamp = record.appendedAt().toEpochMilli();
-        try {
-            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                if (tag == VALUE) {
-                    value = field(in, envelope);
-                } else if (tag == KEY) {
-                    key = field(in, envelope);
-                } else if (tag == HEADER) {
-                    var header = proglog.logs.v1.Header.parseFrom(field(in, envelope));
-                    headers.add(
-                            new RecordHeader(
-                                    header.getName(),
-                                    header.hasValue() ? header.getValue().toByteArray() : null));
-                } else if (tag == TIMESTAMP) {
-                    timestamp = Math.max(in.readInt64(), RecordBatch.NO_TIMESTAMP);
-                } else {
-                    in.skipField(tag);
+                BatchView batch = BatchView.of(entry.command()).orElseThrow();
+                if (entry.firstOffset() > next
+                        || (batch.isPacked() && !isReadable(batch.first()))) {
+                    return false;
                 }
+                hasRoom = batch.isPacked() ? addBatch(entry, batch.first()) : addEnvelopes(entry);
             }
-        } catch (IOException malformed) {
-            throw new CorruptLogException(
-                    "record %s is no envelope".formatted(record.offset()), malformed);
+            return true;
+        } catch (CorruptLogException | OffsetOutOfRangeException _) {
+            return false;
         }
-        return new SimpleRecord(timestamp, key, value, headers.toArray(Header[]::new));
     }
 
-    private static ByteBuffer field(CodedInputStream in, Bytes envelope) throws IOException {
-        int length = in.readRawVarint32();
-        in.skipRawBytes(length);
-        return envelope.slice(in.getTotalBytesRead() - length, length).shareWith(ByteBuffer::wrap);
+    private boolean isReadable(Bytes batch) {
+        return room.readsZstd()
+                || MemoryRecords.readableRecords(batch.asByteBuffer())
+                                .firstBatch()
+                                .compressionType()
+                        != CompressionType.ZSTD;
     }
 
-    private static int tag(int field) {
-        return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    private boolean fits(int more) {
+        return bytes + runBytes + more <= room.bytes() || (room.takesOne() && count() == 0);
+    }
+
+    // These return whether there is room for more.
+    private boolean addBatch(StoredEntry entry, Bytes batch) {
+        endRun();
+        if (fits(batch.length())) {
+            add(new Piece(entry.firstOffset(), batch.asByteBuffer()));
+            next = entry.firstOffset() + entry.records();
+        }
+        return fits(batch.length()); // the next is likely as large, and would be read in vain
+    }
+
+    private boolean addEnvelopes(StoredEntry entry) {
+        Instant time = Instant.ofEpochSecond(0, entry.timeNanos());
+        var values =
+                BatchCommand.decode(entry.command()).valuesFrom((int) (next - entry.firstOffset()));
+        boolean hasRoom = true;
+        while (hasRoom && values.hasNext()) {
+            hasRoom = addEnvelope(new LogRecord(next, time, values.next()));
+        }
+        return hasRoom;
+    }
+
+    private boolean addEnvelope(LogRecord record) {
+        int more =
+                Envelopes.size(record)
+                        + (run.isEmpty() ? DefaultRecordBatch.RECORD_BATCH_OVERHEAD : 0);
+        if (!fits(more)) {
+            return false;
+        }
+        run.add(record);
+        runBytes += more;
+        next = record.offset() + 1;
+        return true;
+    }
+
+    private void endRun() {
+        if (!run.isEmpty()) {
+            add(new Piece(run.getFirst().offset(), Envelopes.encode(run)));
+            run.clear();
+            runBytes = 0;
+        }
+    }
+
+    private void add(Piece batch) {
+        batches.add(batch);
+        bytes += batch.bytes().remaining();
+    }
+
+    /// How many of the wanted offsets it covers.
+    long count() {
+        return next - wanted.first();
+    }
+
+    @Override
+    public int sizeInBytes() {
+        return bytes;
+    }
+
+    /// Copies the batches, each with its offset and with the log's epoch, which a consumer keeps
+    /// with its position. A batch's checksum covers neither.
+    void writeTo(ByteBuffer target) {
+        for (Piece batch : batches) {
+            int start = target.position();
+            target.put(batch.bytes().duplicate())
+                    .putLong(start, batch.offset())
+                    .putInt(start + Records.LOG_OVERHEAD, epoch);
+        }
+    }
+
+    @Override
+    public RecordsSend<? extends BaseRecords> toSend() {
+        throw new UnsupportedOperationException("only Kafka's network layer calls this");
     }
 }

@@ -1,15 +1,11 @@
 package proglog.kafka;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.concurrent.locks.Lock;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -20,11 +16,10 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import proglog.Batch;
-import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.consensus.ReplicatedLog;
+import proglog.named.KafkaBatch;
 import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.security.Action;
@@ -138,7 +133,7 @@ final class ProduceApi {
     private final class Append {
 
         private final ReplicatedLog log;
-        private final CommitLog metered;
+        private final Partition partition;
         private final Backlog backlog;
         private final Duration timeout;
         private final Duration stuck;
@@ -151,7 +146,7 @@ final class ProduceApi {
                 Connection connection,
                 PartitionProduceResponse result) {
             this.log = partition.log();
-            this.metered = partition.metered();
+            this.partition = partition;
             this.backlog = backlogs.computeIfAbsent(log, _ -> new Backlog());
             this.timeout = Duration.ofMillis(Math.max(asked.timeoutMs(), MIN_TIMEOUT.toMillis()));
             this.stuck = asked.acks() == 0 ? STUCK_WITHOUT_ACKS : STUCK;
@@ -159,71 +154,26 @@ final class ProduceApi {
             this.result = result;
         }
 
-        // A batch is unpacked in little memory first, so that many can be at once.
         void begin(ProducedBatch produced) {
-            for (int limit : produced.sizesToTry()) {
-                MemoryPool.Share share = take(produced.memory(limit));
-                try {
-                    Optional<ByteBuffer> unpacked = produced.unpack(limit);
-                    if (unpacked.isPresent()) {
-                        int bytes = unpacked.get().remaining();
-                        share.shrink(produced.memory(bytes));
-                        Batch batch = produced.toEnvelopes(unpacked.get());
-                        inTurn(
-                                false,
-                                () ->
-                                        propose(
-                                                batch,
-                                                bytes,
-                                                offsets -> result.setBaseOffset(offsets.first()),
-                                                share::close));
-                        return;
-                    }
-                } catch (RuntimeException | Error failure) {
-                    share.close();
-                    throw failure;
-                }
+            KafkaBatch valid = produced.validate(partition.takesKafkaBatches(), this::take);
+            MemoryPool.Share share = take(2 * valid.size()); // as a batch and as a command
+            try {
+                connection.append(
+                        partition.metered(),
+                        valid.toBatch(),
+                        Deadline.after(timeout),
+                        offsets -> finish(offsets, share));
+            } catch (RuntimeException | Error failure) {
                 share.close();
+                throw failure;
             }
-            connection.finishSteps(); // another partition must not delay this one under its lock
-            try (var _ = take(BatchParts.MEMORY)) {
-                BatchParts parts = BatchParts.of(produced);
-                inTurn(true, () -> appendAll(parts));
-            }
-        }
-
-        // After a retry, or a write through another port, other records may lie between the parts.
-        // Then no base offset is right for all, and the client is told none.
-        private void appendAll(BatchParts parts) {
-            List<OffsetRange> stored = new ArrayList<>();
-            parts.forEach(part -> {
-                propose(part, BatchParts.MEMORY / 2, stored::add, () -> {});
-                connection.finishSteps();
-                return result.errorCode() == Errors.NONE.code();
-            });
-            if (result.errorCode() == Errors.NONE.code()
-                    && stored.getLast().next() - stored.getFirst().first()
-                            == stored.stream().mapToLong(OffsetRange::size).sum()) {
-                result.setBaseOffset(stored.getFirst().first());
-            }
+            backlog.began(valid.size());
         }
 
         // The share counts for the partition, so one without a majority leaves room for the others.
         private MemoryPool.Share take(long bytes) {
             return connection.take(
                     records.open(backlog, backlog, true), bytes, this::refuseIfStuck);
-        }
-
-        private void inTurn(boolean isInParts, Runnable work) {
-            Lock lock = backlog.lock(isInParts);
-            if (!lock.tryLock()) {
-                connection.acquire(lock::tryLock, this::refuseIfStuck);
-            }
-            try {
-                work.run();
-            } finally {
-                lock.unlock();
-            }
         }
 
         // A batch that waits holds the memory of its request. A single voter is its own majority.
@@ -237,24 +187,13 @@ final class ProduceApi {
             }
         }
 
-        private void propose(
-                Batch batch, long bytes, Consumer<OffsetRange> stored, Runnable ended) {
-            connection.append(
-                    metered,
-                    batch,
-                    Deadline.after(timeout),
-                    offsets -> {
-                        try {
-                            attempt(result, () -> stored.accept(offsets.get()));
-                        } finally {
-                            backlog.ended();
-                            ended.run();
-                        }
-                        var _ =
-                                KafkaErrors.ofPartition(
-                                        () -> result.setLogStartOffset(log.offsets().first()));
-                    });
-            backlog.began(bytes);
+        private void finish(Supplier<OffsetRange> offsets, MemoryPool.Share share) {
+            try (share) {
+                attempt(result, () -> result.setBaseOffset(offsets.get().first()));
+            } finally {
+                backlog.ended();
+            }
+            var _ = KafkaErrors.ofPartition(() -> result.setLogStartOffset(log.offsets().first()));
         }
     }
 

@@ -17,9 +17,9 @@
 /// read more slowly: after a refusal, a producer's retry would overtake its next batch. A client
 /// that keeps memory for which others wait is disconnected ([Transfer]).
 ///
-/// [ProducedBatch] checks and unpacks a batch into envelopes, and [FetchedRecords] packs them
-/// again. So both kinds of client read the same records. [BatchParts] streams a batch that is too
-/// large for that. While a consumer that is behind takes one answer, [ReadAhead] packs its next.
+/// A batch is stored and fetched as its producer sent it. [ProducedBatch] validates it once, and
+/// [FetchedRecords] copies it into a response. [Envelopes] encodes the records of our own clients,
+/// so both kinds of client read all records.
 ///
 /// [ConsumerGroup] is the classic group protocol without a thread, a clock or a disk. The
 /// [Coordinator] drives all groups on the node that leads their log, within a [GroupRoom].
@@ -30,7 +30,7 @@
 /// ## What it leaves out
 ///
 /// Transactions, compaction, the newer group protocols, static members, SASL, quotas and fetch
-/// sessions. Batches are stored and fetched without compression.
+/// sessions.
 @NullMarked
 package proglog.kafka;
 

@@ -123,7 +123,8 @@ record OffsetsApi(Topics topics) {
         } else {
             search(partition, held, time)
                     .ifPresent(record ->
-                            result.setOffset(record.offset()).setTimestamp(timestamp(record)));
+                            result.setOffset(record.offset())
+                                    .setTimestamp(Envelopes.timestamp(record)));
         }
     }
 
@@ -136,16 +137,14 @@ record OffsetsApi(Topics topics) {
                                     Math.max(span.first(), held.first()),
                                     Math.min(span.next(), held.next())))
                     .flatMap(span ->
-                            FetchedRecords.find(
-                                    partition.log(), span, record -> timestamp(record) >= time)
+                            Envelopes.find(
+                                    partition.log(),
+                                    span,
+                                    record -> Envelopes.timestamp(record) >= time)
                                     .stream())
                     .findFirst();
         } catch (OffsetOutOfRangeException _) {
             throw new LogUnavailableException("retention has deleted records meanwhile");
         }
-    }
-
-    private static long timestamp(LogRecord record) {
-        return FetchedRecords.opened(record).timestamp();
     }
 }

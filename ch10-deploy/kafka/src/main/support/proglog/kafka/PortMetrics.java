@@ -35,8 +35,6 @@ import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import proglog.named.Topics;
 
 /// The metrics of the port: requests, the errors in their responses, fetched records, and bytes on
@@ -90,15 +88,11 @@ final class PortMetrics extends ChannelDuplexHandler {
     }
 
     private void countRead(String topic, FetchResponseData.PartitionData fetched) {
-        if (fetched.records() instanceof MemoryRecords records && records.sizeInBytes() > 0) {
+        if (fetched.records() instanceof FetchedRecords records && records.sizeInBytes() > 0) {
             topics.partition(topic, fetched.partitionIndex())
                     .flatMap(topics::led)
-                    .ifPresent(partition -> {
-                        for (RecordBatch batch : records.batches()) {
-                            partition.countRead(
-                                    batch.nextOffset() - batch.baseOffset(), batch.sizeInBytes());
-                        }
-                    });
+                    .ifPresent(partition ->
+                            partition.countRead(records.count(), records.sizeInBytes()));
         }
     }
 

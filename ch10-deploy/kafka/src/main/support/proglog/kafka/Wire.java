@@ -10,6 +10,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
@@ -47,7 +48,17 @@ final class Wire {
         // On the heap: the JDK's TLS would copy it there.
         ByteBuf frame = memory.heapBuffer(Integer.BYTES + length).writeInt(length);
         try {
-            ByteBufferAccessor out = new ByteBufferAccessor(frame.nioBuffer(Integer.BYTES, length));
+            ByteBufferAccessor out =
+                    new ByteBufferAccessor(frame.nioBuffer(Integer.BYTES, length)) {
+                        @Override
+                        public void writeRecords(BaseRecords records) {
+                            if (records instanceof FetchedRecords fetched) {
+                                fetched.writeTo(buffer());
+                            } else {
+                                super.writeRecords(records);
+                            }
+                        }
+                    };
             header.data().write(out, cache, header.headerVersion());
             answer.write(out, cache, version);
             return frame.writerIndex(Integer.BYTES + length);

@@ -144,6 +144,7 @@ final class Reconciler {
         NodeReport.Builder report =
                 NodeReport.newBuilder()
                         .setRoomBytes(node.disk().room())
+                        .setFormat(LogFormat.OWN)
                         .setMaxCopies(node.maxCopies())
                         .setIsStopping(isStopping)
                         .setPlacement(node.catalogue().state().getPlacement())

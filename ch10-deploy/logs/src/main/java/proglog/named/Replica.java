@@ -98,7 +98,11 @@ final class Replica implements AutoCloseable {
                             node,
                             state,
                             copy.getTicket(),
-                            new Partition(log, partition, node.telemetry()),
+                            new Partition(
+                                    log,
+                                    partition,
+                                    () -> node.allRead(LogFormat.KAFKA_BATCHES, state),
+                                    node.telemetry()),
                             new GroupStore(log.consensus(), partition.groups()),
                             partition.engine(),
                             parts);

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,7 @@ import proglog.named.v1.LogState;
 ///
 /// ```text
 ///   snapshot:  | section 4 | section 6: the groups | the log's own state |
-///   section 4: | the latest producers | time index | all producers, with their times |
+///   section 4: | the latest producers | time index | all producers | has Kafka batches: 1 |
 /// ```
 ///
 /// Earlier versions read section 4 only up to the time index.
@@ -39,10 +40,6 @@ import proglog.named.v1.LogState;
 /// It has no lock. Each part has its own, and holds it neither while it calls another part nor
 /// while it calls Raft: a proposal may wait for the thread that applies.
 final class ReplicaState implements LogExtension {
-
-    // Kafka's port cuts a huge batch into parts, of which all but the last weigh more than this.
-    private static final long PART_WEIGHT = 6 << 20;
-    private static final long RECORD_WEIGHT = 64;
 
     private final DiskAdmission disk;
     private final Sequences sequences;
@@ -52,6 +49,7 @@ final class ReplicaState implements LogExtension {
     private final GroupStore.State groups = new GroupStore.State();
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Consensus<?>> engine = Optional.empty(); // set once, by started
+    private volatile boolean hasKafkaBatches; // written by the thread that applies
 
     ReplicaState(LogState log, DiskAdmission disk) {
         this.disk = disk;
@@ -77,14 +75,20 @@ final class ReplicaState implements LogExtension {
                 false,
                 () ->
                         BatchView.of(command)
-                                .map(batch -> admitBatch(term, batch, () -> propose.apply(command)))
+                                .map(batch -> admitBatch(term, packed(batch), propose))
                                 .orElseGet(() -> propose.apply(command)));
     }
 
+    private static BatchView packed(BatchView batch) {
+        return KafkaBatch.in(batch.first())
+                .map(header -> batch.pack(header.countOrNull()))
+                .orElse(batch);
+    }
+
     private CompletableFuture<OffsetRange> admitBatch(
-            long term, BatchView batch, Supplier<CompletableFuture<OffsetRange>> propose) {
+            long term, BatchView batch, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
         Supplier<CompletableFuture<OffsetRange>> counted =
-                () -> end.propose(term, batch.count(), propose);
+                () -> end.propose(term, batch.count(), () -> propose.apply(batch.command()));
         return switch (BatchHeader.Codec.read(batch.first())) {
             case Stamp stamp when stamp.producer() >= 0 ->
                     sequences.propose(term, stamp, batch.count(), batch.timeMillis(), counted);
@@ -115,9 +119,11 @@ final class ReplicaState implements LogExtension {
         if (BatchHeader.Codec.read(batch.first()) instanceof Stamp stamp) {
             latest = stamp.latest();
             if (stamp.producer() >= 0) {
-                long weight = command.length() + RECORD_WEIGHT * offsets.size();
-                sequences.applied(stamp, offsets, batch.timeMillis(), weight >= PART_WEIGHT);
+                sequences.applied(stamp, offsets, batch.timeMillis());
             }
+        }
+        if (batch.isPacked()) {
+            hasKafkaBatches = true;
         }
         times.add(index, offsets, command.length(), latest);
         wake();
@@ -130,6 +136,7 @@ final class ReplicaState implements LogExtension {
         sequences.writeLatestTo(out);
         times.writeTo(out);
         sequences.writeTo(out);
+        out.writeBoolean(hasKafkaBatches);
         return new TreeMap<>(
                 Map.of(
                         CommandKind.PARTITION,
@@ -152,6 +159,17 @@ final class ReplicaState implements LogExtension {
         if (in.available() > 0) {
             sequences.readFrom(in);
         }
+        hasKafkaBatches = in.read() > 0;
+    }
+
+    @Override
+    public List<Bytes> unpack(Bytes packed, int from) {
+        return KafkaBatch.unpack(packed, from);
+    }
+
+    /// Whether the log has ever stored a [KafkaBatch] as it was sent.
+    boolean hasKafkaBatches() {
+        return hasKafkaBatches;
     }
 
     /// The consensus of the engine, whose proposals are not checked.

@@ -197,12 +197,6 @@ final class Sequences {
 
     /// Notes a batch that is committed, and was appended at `millis`.
     synchronized void applied(Stamp stamp, OffsetRange offsets, long millis) {
-        applied(stamp, offsets, millis, false);
-    }
-
-    /// The same for a batch that `mayBeAPart` of what the producer has sent as one. It then
-    /// replaces no earlier batch, for a retry brings all parts of five batches again.
-    synchronized void applied(Stamp stamp, OffsetRange offsets, long millis, boolean mayBeAPart) {
         Row row =
                 new Row(
                         stamp.producer(),
@@ -212,7 +206,7 @@ final class Sequences {
                         offsets.first(),
                         BatchTable.hour(millis));
         withdraw(stamp.producer(), stored(row)::repeats);
-        applied.add(row, mayBeAPart ? BatchTable.MAX_BATCHES : BatchTable.BATCHES);
+        applied.add(row);
     }
 
     /// Notes that the log has applied an append of the time `millis`.

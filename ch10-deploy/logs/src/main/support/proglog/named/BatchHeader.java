@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
 import proglog.Bytes;
 
 /// What the leader must check before it proposes a batch. It is stored in the field `condition` of
-/// the batch's first envelope, so it goes wherever the batch is forwarded. Only a node writes it.
+/// the batch's first envelope, so it goes wherever the batch is forwarded. Only a node writes it. A
+/// [KafkaBatch] has its stamp in its own header.
 ///
 /// ```text
 ///   ExpectedEnd: | 0x0A | 16 | offset: 8 | request id: 8 |
@@ -32,6 +33,12 @@ sealed interface BatchHeader permits BatchHeader.None, BatchHeader.ExpectedEnd, 
 
         /// The header of the batch whose first value is `first`.
         static BatchHeader read(Bytes first) {
+            return KafkaBatch.in(first)
+                    .<BatchHeader>map(KafkaBatch::stamp)
+                    .orElseGet(() -> ofEnvelope(first));
+        }
+
+        private static BatchHeader ofEnvelope(Bytes first) {
             ByteBuffer in = first.asByteBuffer();
             int length = in.remaining() >= START_BYTES && in.get() == TAG ? in.get() : 0;
             return switch (length <= in.remaining() ? length : 0) {

@@ -26,9 +26,6 @@ final class BatchTable {
     /// As many as a producer may have in flight.
     static final int BATCHES = 5;
 
-    /// Of a producer whose batches are stored in parts. Snapshots count them in a byte.
-    static final int MAX_BATCHES = Byte.MAX_VALUE;
-
     /// The hour of a batch whose time is not known. It counts from the next append.
     static final int UNDATED = 0;
 
@@ -62,13 +59,8 @@ final class BatchTable {
         return found;
     }
 
-    /// Adds `batch` to those of its producer.
+    /// Adds `batch`, in place of the oldest one if its producer has [#BATCHES].
     void add(Row batch) {
-        add(batch, MAX_BATCHES);
-    }
-
-    /// Adds `batch`, in place of the oldest one if its producer has `most`.
-    void add(Row batch, int most) {
         int oldest = -1;
         int own = 0;
         int at = home(batch.producer());
@@ -78,8 +70,8 @@ final class BatchTable {
                 oldest = oldest < 0 || slots[at + 1] < slots[oldest + 1] ? at : oldest;
             }
         }
-        put(own < most ? at : oldest, batch);
-        if (own < most && ++size > slots.length / WIDTH / 4 * 3) {
+        put(own < BATCHES ? at : oldest, batch);
+        if (own < BATCHES && ++size > slots.length / WIDTH / 4 * 3) {
             rebuild(size, this::add);
         }
     }

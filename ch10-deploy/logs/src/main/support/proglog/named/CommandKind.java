@@ -11,6 +11,7 @@ import proglog.Bytes;
 /// | 2 | chapter 8 | a consumer's position | the log's own state |
 /// | 3 | the default log | a change of the [Catalogue] | the catalogue |
 /// | 4 | a named log | | producers and times, in [ReplicaState] |
+/// | 5 | chapter 8 | a packed batch, which here is a [KafkaBatch] | |
 /// | 6 | `kafka:groups` | a change of a group | the [GroupStore] |
 final class CommandKind {
 

@@ -14,11 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
 import proglog.named.Topics.Leader;
 import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.NodesGrpc;
@@ -36,6 +38,7 @@ final class NodeStatuses {
     private final Map<String, Heard> latest = new ConcurrentHashMap<>(); // of nodes that are up
     private final Map<String, Long> heardNanos = new ConcurrentHashMap<>(); // of all
     private final Map<String, String> kafkaAddresses = new ConcurrentHashMap<>(); // of all
+    private final Map<String, Integer> formats = new ConcurrentHashMap<>(); // of all
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private volatile List<ClusterNode> nodes = List.of(); // written by any thread
 
@@ -91,6 +94,7 @@ final class NodeStatuses {
                     public void onNext(NodeReport report) {
                         latest.put(node.name(), new Heard(report, askedNanos));
                         heardNanos.put(node.name(), System.nanoTime());
+                        formats.put(node.name(), report.getFormat());
                         kafkaAddresses.put(node.name(), report.getKafkaAddr());
                         answer.complete(new Answer(Optional.of(report), Status.OK));
                     }
@@ -178,6 +182,16 @@ final class NodeStatuses {
                                         heard.report().getCopiesMap().get(Assignments.group(log)))
                                 .filter(CopyReport::getLeads)
                                 .map(copy -> new CatchUp.Mark(copy.getNext(), heard.askedNanos())));
+    }
+
+    /// Whether all nodes, and former nodes with a replica of `log`, read the [LogFormat] `format`,
+    /// by what each has reported last.
+    boolean allRead(int format, LogState log) {
+        return !nodes.isEmpty()
+                && Stream.concat(
+                                nodes.stream().map(ClusterNode::name),
+                                log.getCopiesList().stream().map(CopyState::getNode))
+                        .allMatch(name -> formats.getOrDefault(name, 0) >= format);
     }
 
     /// Where clients reached the Kafka port of `node` when it was last up; empty if nowhere.

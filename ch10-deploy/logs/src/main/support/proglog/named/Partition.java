@@ -3,6 +3,7 @@ package proglog.named;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import proglog.CommitLog;
 import proglog.OffsetRange;
 import proglog.consensus.Consensus;
@@ -15,6 +16,7 @@ public final class Partition {
 
     private final ReplicatedLog log;
     private final ReplicaState state;
+    private final BooleanSupplier allReadKafkaBatches;
     private final Traffic traffic;
     private final CommitLog metered;
 
@@ -47,7 +49,12 @@ public final class Partition {
         }
     }
 
-    Partition(ReplicatedLog log, ReplicaState state, Telemetry telemetry) {
+    Partition(
+            ReplicatedLog log,
+            ReplicaState state,
+            BooleanSupplier allReadKafkaBatches,
+            Telemetry telemetry) {
+        this.allReadKafkaBatches = allReadKafkaBatches;
         this.log = log;
         this.traffic = new Traffic(telemetry.meter());
         this.metered = MeteredLog.over(log, telemetry, traffic);
@@ -78,6 +85,12 @@ public final class Partition {
     /// Counts records that a client got from [#log].
     public void countRead(long records, long bytes) {
         traffic.read(records, bytes);
+    }
+
+    /// Whether a [KafkaBatch] may be stored as it was sent: all nodes read that, or the log has one
+    /// already.
+    public boolean takesKafkaBatches() {
+        return state.hasKafkaBatches() || allReadKafkaBatches.getAsBoolean();
     }
 
     Traffic traffic() {

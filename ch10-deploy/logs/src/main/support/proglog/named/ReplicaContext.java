@@ -57,6 +57,11 @@ record ReplicaContext(
         return editor.catalogue();
     }
 
+    /// Whether `log` may be written in the [LogFormat] `format`.
+    boolean allRead(int format, LogState log) {
+        return reports.allRead(format, catalogue().current(log).orElse(log));
+    }
+
     Placement placement(CatalogueState all) {
         return new Placement(
                 all,

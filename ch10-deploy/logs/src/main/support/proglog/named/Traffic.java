@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import proglog.Bytes;
 import proglog.observability.LogFailures;
 import proglog.observability.LogMeter;
@@ -45,7 +46,10 @@ final class Traffic implements LogMeter {
             bytes += value.length();
         }
         appendDuration.record(nanos / NANOS_PER_SECOND);
-        appendedRecords.add(values.size());
+        appendedRecords.add(
+                KafkaBatch.in(values.getFirst())
+                        .map(DefaultRecordBatch::countOrNull)
+                        .orElse(values.size()));
         appendedBytes.add(bytes);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.errors.ApiException;
@@ -14,10 +15,8 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import proglog.CommitLog;
-import proglog.Deadline;
-import proglog.InMemoryLog;
-import proglog.OffsetRange;
+import proglog.LogRecord;
+import proglog.named.KafkaBatch;
 
 /// Any bytes behind a sound header are refused with one of Kafka's errors, or else a consumer gets
 /// the records that Kafka's own reader finds in them.
@@ -50,14 +49,17 @@ final class KafkaBatchFuzzTest {
                 -1,
                 count);
         MemoryRecords sent = MemoryRecords.readableRecords(bytes.clear());
-        try (CommitLog log = new InMemoryLog()) {
-            ProducedBatch batch = ProducedBatch.of(sent, (short) 9);
-            ByteBuffer records = batch.unpack(1 << 20).orElseThrow(ProducedBatch::tooLarge);
-            OffsetRange offsets = log.append(batch.toEnvelopes(records), Deadline.never());
-            assertEquals(all(sent), all(FetchedRecords.read(log, offsets, 8 << 20, true).pack(0)));
+        List<LogRecord> stored = new ArrayList<>();
+        try {
+            KafkaBatch.validate(sent.buffer(), 1 << 20, false)
+                    .toBatch()
+                    .values()
+                    .forEach(value ->
+                            stored.add(new LogRecord(stored.size(), Instant.EPOCH, value)));
         } catch (ApiException refused) {
-            // the producer is told
+            return; // the producer is told
         }
+        assertEquals(all(sent), all(MemoryRecords.readableRecords(Envelopes.encode(stored))));
     }
 
     private static List<SimpleRecord> all(MemoryRecords batch) {

@@ -1,0 +1,117 @@
+package proglog.kafka;
+
+import com.google.protobuf.CodedInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecord;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
+import proglog.Bytes;
+import proglog.CommitLog;
+import proglog.CorruptLogException;
+import proglog.LogCursor;
+import proglog.LogRecord;
+import proglog.LogUnavailableException;
+import proglog.OffsetRange;
+import proglog.loadbalance.Message;
+import proglog.logs.v1.Envelope;
+
+/// Gives Kafka's consumers the records that are stored as envelopes: those of our own clients, and
+/// of earlier versions.
+final class Envelopes {
+
+    private static final int TIMESTAMP = Envelope.TIMESTAMP_MILLIS_FIELD_NUMBER << 3;
+    private static final int OVERHEAD =
+            DefaultRecord.MAX_RECORD_OVERHEAD + 3; // no key, value, headers
+
+    private Envelopes() {}
+
+    /// The first record among `offsets`, which `log` can read, that is `wanted`.
+    static Optional<LogRecord> find(
+            CommitLog log, OffsetRange offsets, Predicate<LogRecord> wanted) {
+        try (LogCursor cursor = log.follow(offsets.first())) {
+            for (long offset = offsets.first(); offset < offsets.next(); offset++) {
+                LogRecord record = cursor.next();
+                if (wanted.test(record)) {
+                    return Optional.of(record);
+                }
+            }
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new LogUnavailableException("interrupted while reading");
+        }
+    }
+
+    /// How many bytes `record` takes in a batch, at most.
+    static int size(LogRecord record) {
+        return record.value().length() + OVERHEAD;
+    }
+
+    /// `records` as one batch without compression.
+    static ByteBuffer encode(List<LogRecord> records) {
+        int bytes =
+                DefaultRecordBatch.RECORD_BATCH_OVERHEAD
+                        + records.stream().mapToInt(Envelopes::size).sum();
+        MemoryRecordsBuilder batch =
+                MemoryRecords.builder(
+                        ByteBuffer.allocate(bytes),
+                        Compression.NONE,
+                        TimestampType.CREATE_TIME,
+                        records.getFirst().offset());
+        for (LogRecord record : records) {
+            long timestamp = timestamp(record);
+            Message message = Message.ofEnvelope(record.value());
+            Header[] headers = new Header[message.headers().size()];
+            Arrays.setAll(headers, i -> header(message.headers().get(i)));
+            batch.appendWithOffset(
+                    record.offset(),
+                    timestamp,
+                    shared(message.key().orElse(Bytes.NULL)),
+                    shared(message.value()),
+                    headers);
+        }
+        return batch.build().buffer();
+    }
+
+    private static Header header(Map.Entry<String, Bytes> header) {
+        return new RecordHeader(
+                header.getKey(),
+                header.getValue().isNull() ? null : header.getValue().toByteArray());
+    }
+
+    private static @Nullable ByteBuffer shared(Bytes bytes) {
+        return bytes.isNull() ? null : bytes.shareWith(ByteBuffer::wrap);
+    }
+
+    /// The producer's time of `record`, or else that of its append.
+    static long timestamp(LogRecord record) {
+        CodedInputStream in = record.value().shareWith(CodedInputStream::newInstance);
+        long timestamp = record.appendedAt().toEpochMilli();
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                if (tag == TIMESTAMP) {
+                    timestamp = Math.max(in.readInt64(), RecordBatch.NO_TIMESTAMP);
+                } else {
+                    in.skipField(tag);
+                }
+            }
+        } catch (IOException malformed) {
+            throw new CorruptLogException(
+                    "record %s is no envelope".formatted(record.offset()), malformed);
+        }
+        return timestamp;
+    }
+}

@@ -1,0 +1,229 @@
+package proglog.named;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import proglog.Bytes;
+import proglog.loadbalance.Message;
+import proglog.logs.v1.Envelope;
+import proglog.named.Replica.Values;
+
+final class KafkaBatchTest {
+
+    private static final List<Message> MESSAGES =
+            List.of(
+                    Message.of("value ".repeat(20_000)).withKey("key"),
+                    Message.of(Bytes.NULL).withKey(""),
+                    Message.of("").withHeader("a", Bytes.NULL).withHeader("a", ""));
+    private static final List<SimpleRecord> RECORDS =
+            List.of(
+                    new SimpleRecord(2000, bytes("key"), bytes("value ".repeat(20_000))),
+                    new SimpleRecord(1000, bytes(""), null),
+                    new SimpleRecord(
+                            RecordBatch.NO_TIMESTAMP,
+                            null,
+                            bytes(""),
+                            new Header[] {
+                                new RecordHeader("a", null), new RecordHeader("a", bytes(""))
+                            }));
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    private static List<Bytes> stored(MemoryRecords sent, boolean allNodesReadIt) {
+        return KafkaBatch.validate(sent.buffer(), KafkaBatch.MAX_WEIGHT, allNodesReadIt)
+                .toBatch()
+                .values();
+    }
+
+    private static MemoryRecords batch(CompressionType type, int count, byte[] body) {
+        int size = DefaultRecordBatch.RECORD_BATCH_OVERHEAD + body.length;
+        ByteBuffer bytes =
+                ByteBuffer.allocate(size).put(DefaultRecordBatch.RECORD_BATCH_OVERHEAD, body);
+        DefaultRecordBatch.writeHeader(
+                bytes,
+                0,
+                count - 1,
+                size,
+                RecordBatch.MAGIC_VALUE_V2,
+                type,
+                TimestampType.CREATE_TIME,
+                2000,
+                2000,
+                -1,
+                (short) -1,
+                -1,
+                false,
+                false,
+                false,
+                -1,
+                count);
+        return MemoryRecords.readableRecords(bytes.clear());
+    }
+
+    private static byte[] body(MemoryRecords batch) {
+        return Utils.toArray(batch.buffer().position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD));
+    }
+
+    private static MemoryRecords all(CompressionType type) {
+        return MemoryRecords.withRecords(
+                Compression.of(type).build(), RECORDS.toArray(SimpleRecord[]::new));
+    }
+
+    private static SimpleRecord[] zeros(int count, int bytes) {
+        byte[] value = new byte[bytes];
+        return IntStream.range(0, count)
+                .mapToObj(number -> new SimpleRecord(number, null, value))
+                .toArray(SimpleRecord[]::new);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isStoredAsItWasSentAndReadAsEnvelopes(CompressionType type) {
+        List<Bytes> stored = stored(all(type), true);
+
+        assertThat(stored).map(Bytes::asByteBuffer).containsExactly(all(type).buffer());
+        assertThat(KafkaBatch.unpack(stored.getFirst(), 0))
+                .map(Message::ofEnvelope)
+                .isEqualTo(MESSAGES);
+        assertThat(KafkaBatch.unpack(stored.getFirst(), 2))
+                .map(Message::ofEnvelope)
+                .containsExactly(MESSAGES.getLast());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isStoredAsEnvelopesWithTheSameStampWhileANodeCannotReadIt(CompressionType type) {
+        List<Bytes> stored = stored(all(type), false);
+
+        assertThat(stored).map(Message::ofEnvelope).isEqualTo(MESSAGES);
+        assertThat(BatchHeader.Codec.read(stored.getFirst()))
+                .isEqualTo(new Stamp(-1, (short) -1, -1, 2000))
+                .isEqualTo(BatchHeader.Codec.read(stored(all(type), true).getFirst()));
+    }
+
+    @Test
+    void isStoredAsEnvelopesIfItsRecordsAreMisnumbered() {
+        byte[] one = body(MemoryRecords.withRecords(Compression.NONE, RECORDS.get(1)));
+        byte[] twice = ByteBuffer.allocate(2 * one.length).put(one).put(one).array();
+
+        assertThat(stored(batch(CompressionType.NONE, 2, twice), true))
+                .map(Message::ofEnvelope)
+                .containsExactly(MESSAGES.get(1), MESSAGES.get(1));
+    }
+
+    @Test
+    void correctsTheOffsetAndTheGreatestTimestampOfItsHeader() {
+        MemoryRecords sent = all(CompressionType.LZ4);
+        KafkaBatch.header(sent.buffer()).setMaxTimestamp(TimestampType.LOG_APPEND_TIME, 5);
+        KafkaBatch.header(sent.buffer()).setLastOffset(Long.MAX_VALUE);
+
+        assertThat(stored(sent, true))
+                .map(Bytes::asByteBuffer)
+                .containsExactly(all(CompressionType.LZ4).buffer());
+    }
+
+    @Test
+    void cannotBeForgedByAClientOfEnvelopes() {
+        Bytes batch = stored(all(CompressionType.NONE), true).getFirst();
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> EnvelopedLog.stored(batch, Values.ENVELOPES));
+        assertThat(KafkaBatch.in(EnvelopedLog.stored(batch, Values.PLAIN))).isEmpty();
+    }
+
+    @Test
+    void readsSnappyWithoutItsFrames() throws IOException {
+        byte[] block = org.xerial.snappy.Snappy.compress(body(all(CompressionType.NONE)));
+
+        assertThat(stored(batch(CompressionType.SNAPPY, 3, block), false))
+                .map(Message::ofEnvelope)
+                .isEqualTo(MESSAGES);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void stopsDecompressingAtItsLimit(CompressionType type) {
+        assertThatThrownBy(() -> KafkaBatch.validate(all(type).buffer(), 100_000, true))
+                .isInstanceOf(RecordTooLargeException.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aHugeBatchIsOneEntryAndIsReadInSlices(CompressionType type) {
+        MemoryRecords sent =
+                MemoryRecords.withRecords(Compression.of(type).build(), zeros(30, 1 << 20));
+        Bytes stored = stored(sent, true).getFirst();
+
+        assertThat(KafkaBatch.unpack(stored, 0)).hasSize(8);
+        assertThat(KafkaBatch.unpack(stored, 28))
+                .map(one -> Envelope.parseFrom(one.asByteBuffer()).getTimestampMillis())
+                .containsExactly(28L, 29L);
+        assertThatThrownBy(() -> stored(sent, false))
+                .hasMessageContaining("until all nodes are upgraded");
+    }
+
+    @Test
+    void rejectsARecordThatNoEnvelopeHolds() {
+        MemoryRecords sent =
+                MemoryRecords.withRecords(
+                        Compression.zstd().build(), zeros(1, KafkaRecords.RECORD_BYTES - 20));
+
+        assertThatThrownBy(() -> stored(sent, true)).hasMessageContaining("a record 16777216");
+    }
+
+    @Test
+    void believesNoLength() {
+        byte[] twoGigabytes = {-2, -1, -1, -1, 7, 0};
+        for (CompressionType type : List.of(CompressionType.NONE, CompressionType.SNAPPY)) {
+            assertThatThrownBy(() -> stored(batch(type, 1, twoGigabytes), true))
+                    .isInstanceOf(RecordTooLargeException.class);
+        }
+        byte[] valueBeyondItsRecord = {12, 0, 0, 0, 1, 2, 7, 0};
+        assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, valueBeyondItsRecord), true))
+                .isInstanceOf(InvalidRecordException.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rejectsAWrongCount(CompressionType type) {
+        for (int count : new int[] {2, 4}) {
+            assertThatThrownBy(() -> stored(batch(type, count, body(all(type))), true))
+                    .isInstanceOf(InvalidRecordException.class);
+        }
+    }
+
+    @Test
+    void rejectsARecordThatIsAllHeaders() {
+        Header[] headers = new Header[KafkaRecords.HEADERS + 1];
+        Arrays.fill(headers, new RecordHeader("", null));
+        MemoryRecords sent =
+                MemoryRecords.withRecords(
+                        Compression.NONE, new SimpleRecord(0, null, bytes(""), headers));
+
+        assertThatThrownBy(() -> stored(sent, true)).hasMessageContaining("may have 10000 headers");
+    }
+}
