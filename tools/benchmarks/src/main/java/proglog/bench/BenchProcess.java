@@ -56,7 +56,11 @@ public final class BenchProcess implements AutoCloseable {
             Class<?> main,
             List<String> arguments)
             throws IOException {
-        List<String> command = command(flags, classPath, main, arguments);
+        return start(output, command(flags, classPath, main, arguments));
+    }
+
+    /// Starts `command`, and appends its output to the file `output`.
+    public static BenchProcess start(File output, List<String> command) throws IOException {
         Process process = start(command, Redirect.appendTo(output), Redirect.appendTo(output));
         return new BenchProcess(ProcessControl.ofChild(process));
     }
@@ -117,7 +121,7 @@ public final class BenchProcess implements AutoCloseable {
     }
 
     /// The Java executable.
-    static String java() {
+    public static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 

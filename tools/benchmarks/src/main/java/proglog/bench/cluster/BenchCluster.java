@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import proglog.bench.Await;
 import proglog.bench.BenchAccessList;
+import proglog.bench.BenchProcess;
 import proglog.bench.Figure;
 import proglog.bench.Ports;
 import proglog.bench.Samples;
@@ -44,12 +45,39 @@ public final class BenchCluster implements AutoCloseable {
             Path directory, List<String> flags, Class<?> main, List<String> options)
             throws IOException, InterruptedException {
         BenchAccessList.writeForRoot(Files.createDirectories(directory));
+        String classPath = System.getProperty("java.class.path");
+        return start(
+                directory,
+                (ports, number) ->
+                        BenchProcess.command(
+                                flags,
+                                classPath,
+                                main,
+                                arguments(directory, ports, number, options)));
+    }
+
+    /// The same with nodes of `proglog serve`.
+    public static BenchCluster start(Path directory, ServeCommand serve)
+            throws IOException, InterruptedException {
+        serve.copyAcl(Files.createDirectories(directory));
+        return start(directory, (ports, number) -> serve.ofNode(directory, ports, number));
+    }
+
+    private static BenchCluster start(Path directory, NodeCommand command)
+            throws IOException, InterruptedException {
         LoopbackTls tls = LoopbackTls.create(directory.resolve("certs"));
         BenchCluster cluster = new BenchCluster(tls, new ArrayList<>());
         try {
             List<Ports> ports = Ports.free(NODES);
             for (int number = 0; number < NODES; number++) {
-                cluster.nodes.add(node(directory, flags, main, tls, ports, number, options));
+                String name = "node-" + number;
+                cluster.nodes.add(
+                        BenchNode.start(
+                                name,
+                                command.of(ports, number),
+                                directory.resolve(name),
+                                ports.get(number).rpc(),
+                                tls.client()));
             }
             cluster.awaitAll();
             return cluster;
@@ -59,15 +87,13 @@ public final class BenchCluster implements AutoCloseable {
         }
     }
 
-    private static BenchNode node(
-            Path directory,
-            List<String> flags,
-            Class<?> main,
-            LoopbackTls tls,
-            List<Ports> ports,
-            int number,
-            List<String> options)
-            throws IOException {
+    @FunctionalInterface
+    private interface NodeCommand {
+        List<String> of(List<Ports> ports, int number) throws IOException;
+    }
+
+    private static List<String> arguments(
+            Path directory, List<Ports> ports, int number, List<String> options) {
         String name = "node-" + number;
         Ports own = ports.get(number);
         List<String> all = new ArrayList<>();
@@ -84,8 +110,7 @@ public final class BenchCluster implements AutoCloseable {
             all.addAll(List.of("--join", "127.0.0.1:" + ports.getFirst().gossip()));
         }
         all.addAll(options);
-        return BenchNode.start(
-                name, flags, main, directory.resolve(name), own.rpc(), tls.client(), all);
+        return all;
     }
 
     private static String text(int port) {

@@ -25,8 +25,8 @@ import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.ProduceRequest;
 
-/// A node of the measured cluster: a process of `./proglog run ch08`, and a channel to it. For one
-/// thread only, the channel for many.
+/// A node of the measured cluster: a process, and a channel to it. For one thread only, the channel
+/// for many.
 public final class BenchNode implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -34,63 +34,49 @@ public final class BenchNode implements AutoCloseable {
     private static final int FILL_IN_FLIGHT = 32;
 
     private final String name;
-    private final List<String> flags;
-    private final Class<?> main;
+    private final List<String> command;
     private final File output;
     private final InetSocketAddress address;
     private final ChannelCredentials client;
-    private final List<String> arguments;
     private BenchProcess process;
     private ManagedChannel channel;
 
     private BenchNode(
             String name,
-            List<String> flags,
-            Class<?> main,
+            List<String> command,
             File output,
             InetSocketAddress address,
             ChannelCredentials client,
-            List<String> arguments,
             BenchProcess process,
             ManagedChannel channel) {
         this.name = name;
-        this.flags = flags;
-        this.main = main;
+        this.command = command;
         this.output = output;
         this.address = address;
         this.client = client;
-        this.arguments = arguments;
         this.process = process;
         this.channel = channel;
     }
 
     /// Starts a node whose data and log file are in a new `directory`.
     static BenchNode start(
-            String name,
-            List<String> flags,
-            Class<?> main,
-            Path directory,
-            int port,
-            ChannelCredentials client,
-            List<String> options)
+            String name, List<String> command, Path directory, int port, ChannelCredentials client)
             throws IOException {
         File output = Files.createDirectories(directory).resolve("output").toFile();
         InetSocketAddress address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
         return new BenchNode(
                 name,
-                flags,
-                main,
+                command,
                 output,
                 address,
                 client,
-                options,
-                BenchProcess.start(output, flags, main, options),
+                BenchProcess.start(output, command),
                 Channels.open(address, client));
     }
 
     /// Restarts the node after [#kill] or [#stop].
     public void restart() throws IOException {
-        process = BenchProcess.start(output, flags, main, arguments);
+        process = BenchProcess.start(output, command);
         channel = Channels.open(address, client);
     }
 

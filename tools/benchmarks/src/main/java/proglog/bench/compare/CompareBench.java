@@ -13,11 +13,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
 import proglog.bench.BenchOptions;
 import proglog.bench.Logging;
 import proglog.bench.ResultsTable;
+import proglog.bench.compare.events.Profiler;
 import proglog.bench.compare.others.OtherSystems;
 import proglog.grpc.StatusLine;
 
@@ -39,7 +41,8 @@ import proglog.grpc.StatusLine;
                     + " the report, and with strace on PATH, how often it does.",
             "",
             "ours-kafka is three more nodes of ours, which Kafka's client asks as it asks"
-                    + " kafka-sync.",
+                    + " kafka-sync. These two and kafka also take the loads of keyed JSON events:"
+                    + " defaults-1, defaults-12, zstd-1, lz4-12 and steady.",
             "",
             "etcd and nats-server (from 2.10 on) are taken from PATH, or else unpacked from"
                     + " Debian's packages into target/compare, where Maven puts Kafka. A system"
@@ -51,6 +54,7 @@ import proglog.grpc.StatusLine;
             "Examples:",
             "  proglog bench compare --quick",
             "  proglog bench compare --only latency --systems kafka-sync,etcd",
+            "  proglog bench compare --quick --only lz4-12 --systems ours-kafka,kafka --markdown",
             "  proglog bench compare --json tools/benchmarks/results-compare.json --results"
                     + " docs/performance.md",
             "",
@@ -105,6 +109,23 @@ public final class CompareBench implements Callable<Integer> {
                     "Compare also with the nodes of this checkout of Proglog, which is built.")
     private Optional<Path> checkout = Optional.empty();
 
+    @Option(names = "--markdown", description = "Print the tables as Markdown instead of JSON.")
+    private boolean isMarkdown;
+
+    @Option(
+            names = "--profiler",
+            paramLabel = "FILE",
+            description =
+                    "Profile the nodes with this libasyncProfiler.so, in one more turn of each"
+                            + " load of JSON events.")
+    private Optional<Path> profiler = Optional.empty();
+
+    @Option(
+            names = "--profiles",
+            paramLabel = "DIR",
+            description = "Where --profiler writes collapsed stacks (default: target/profiles).")
+    private Path profiles = Path.of("target", "profiles");
+
     /// Runs the command.
     public static void main(String[] args) {
         Logging.toStandardError();
@@ -116,6 +137,10 @@ public final class CompareBench implements Callable<Integer> {
         options.requireKnown("--only", only, ComparedLoad.all().keySet());
         options.requireKnown("--systems", systems, OtherSystems.NAMES);
         CommandLine command = spec.commandLine();
+        if (profiler.isPresent() && !Files.isRegularFile(profiler.get())) {
+            throw new ParameterException(
+                    command, "--profiler is %s, must be a file".formatted(profiler.get()));
+        }
         try {
             CompareReport report =
                     options.from().isPresent()
@@ -127,7 +152,7 @@ public final class CompareBench implements Callable<Integer> {
             if (options.results().isPresent()) {
                 write(report, options.results().get());
             }
-            command.getOut().println(report.toJson());
+            command.getOut().println(isMarkdown ? CompareTable.markdown(report) : report.toJson());
             return 0;
         } catch (IOException | CommitLogException e) {
             command.getErr().println("nothing could be measured: " + e.getMessage());
@@ -147,6 +172,7 @@ public final class CompareBench implements Callable<Integer> {
                                 1,
                                 kills.orElse(options.scale().name().equals("quick") ? 1 : KILLS)),
                         checkout,
+                        profiler.map(library -> new Profiler(library, profiles)),
                         progress)
                 .run();
     }

@@ -14,6 +14,8 @@ import proglog.bench.Scale;
 import proglog.bench.Scratch;
 import proglog.bench.SourceCommit;
 import proglog.bench.Workload;
+import proglog.bench.compare.events.EventLoad;
+import proglog.bench.compare.events.Profiler;
 import proglog.bench.compare.others.ComparedSystem;
 import proglog.bench.compare.others.Encryption;
 import proglog.bench.compare.others.OtherSystems;
@@ -33,6 +35,7 @@ import proglog.security.TlsFiles;
 /// @param warmUp how long each system works before anything is measured
 /// @param kills how often the leader of each is killed
 /// @param checkout another version of ours that takes part
+/// @param profiler profiles one more turn of each event load
 /// @param progress shows the current load
 record CompareRun(
         Path directory,
@@ -43,18 +46,20 @@ record CompareRun(
         Duration warmUp,
         int kills,
         Optional<Path> checkout,
+        Optional<Profiler> profiler,
         StatusLine progress) {
 
     private static final long DISK_BYTES = 24L << 30; // all systems, three copies each
+    private static final Duration PROFILE_TIME = Duration.ofSeconds(3);
 
     CompareReport run() throws IOException, InterruptedException {
         try (Scratch scratch = Scratch.create(directory, DISK_BYTES)) {
             MachineInfo machine = MachineInfo.here(directory);
             String commit = SourceCommit.current();
             progress.show("starting");
-            try (ProglogSystem ours = ProglogSystem.start(scratch.next());
+            try (ProglogSystem ours = hasOnlyEvents() ? null : ProglogSystem.start(scratch.next());
                     ProglogSystem earlier =
-                            checkout.isPresent()
+                            checkout.isPresent() && !hasOnlyEvents()
                                     ? ProglogSystem.start(scratch.next(), checkout.get())
                                     : null;
                     OtherSystems others =
@@ -64,7 +69,9 @@ record CompareRun(
                                     encryption(scratch.next()),
                                     Set.copyOf(systems))) {
                 List<ComparedSystem> all = new ArrayList<>();
-                all.add(ours);
+                if (ours != null) {
+                    all.add(ours);
+                }
                 if (earlier != null) {
                     all.add(earlier);
                 }
@@ -74,6 +81,11 @@ record CompareRun(
         } finally {
             progress.close();
         }
+    }
+
+    // Then our own client has nothing to do.
+    private boolean hasOnlyEvents() {
+        return EventLoads.all().keySet().containsAll(loads);
     }
 
     private Encryption encryption(Path certificates) throws IOException {
@@ -93,8 +105,14 @@ record CompareRun(
             throws IOException, InterruptedException {
         List<Comparison> comparisons = new ArrayList<>();
         int number = 0;
-        warmUp(contenders, ComparedLoad.warmUpBatches(warmUp));
+        List<EventLoad> events = EventLoads.among(loads);
+        if (!hasOnlyEvents()) {
+            warmUp(contenders, ComparedLoad.warmUpBatches(warmUp), absent);
+        }
         for (Map.Entry<String, ComparedLoad> load : ComparedLoad.all().entrySet()) {
+            if (!events.isEmpty() && load.getKey().equals(events.getFirst().name())) {
+                warmUp(contenders, EventLoads.warmUp(events, warmUp), absent);
+            }
             if (loads.contains(load.getKey())) {
                 progress.show("[%s/%s] %s".formatted(++number, loads.size(), load.getKey()));
                 boolean isSeldom = load.getValue().rounds() == ComparedLoad.Frequency.SELDOM;
@@ -107,9 +125,12 @@ record CompareRun(
                 comparison
                         .failures()
                         .forEach((name, why) -> absent.put(name + " " + load.getKey(), why));
+                if (profiler.isPresent() && comparison.failures().isEmpty()) {
+                    profile(contenders, load.getKey(), profiler.get());
+                }
             }
-            if (load.getKey().equals(ComparedLoad.AFTER_BATCHES)) {
-                warmUp(contenders, ComparedLoad.warmUpRest(warmUp));
+            if (load.getKey().equals(ComparedLoad.AFTER_BATCHES) && !hasOnlyEvents()) {
+                warmUp(contenders, ComparedLoad.warmUpRest(warmUp), absent);
             }
         }
         List<CompareReport.Entrant> entrants = new ArrayList<>();
@@ -119,10 +140,24 @@ record CompareRun(
         return CompareReport.of(isPlain, scale, commit, machine, entrants, absent, comparisons);
     }
 
-    private void warmUp(List<ComparedSystem> contenders, ComparedLoad work)
+    private static void profile(List<ComparedSystem> contenders, String name, Profiler profiler)
+            throws IOException, InterruptedException {
+        for (EventLoad load : EventLoads.among(List.of(name))) {
+            for (ComparedSystem each : contenders) {
+                if (each.events().isPresent()) {
+                    each.events().get().profile(load, PROFILE_TIME, profiler, each.info().name());
+                }
+            }
+        }
+    }
+
+    private void warmUp(
+            List<ComparedSystem> contenders, ComparedLoad work, Map<String, String> absent)
             throws IOException, InterruptedException {
         progress.show("warming up, for up to %s s each".formatted(warmUp.toSeconds()));
-        var _ = new LoadComparison(contenders, work, scale.withRounds(1)).run();
+        LoadComparison turns = new LoadComparison(contenders, work, scale.withRounds(1));
+        var _ = turns.run();
+        turns.failures().forEach((name, why) -> absent.put(name + " warm-up", why));
     }
 
     private CompareReport.Entrant entrant(ComparedSystem contender, Path directory)
@@ -136,6 +171,9 @@ record CompareRun(
                         : (isPlain ? "no TLS; " : "mutual TLS; ") + info.settings(),
                 info.isSynced(),
                 info.synced(),
-                SyncCalls.perAppend(contender, Workload.noise(Workload.RECORD_BYTES), directory));
+                hasOnlyEvents()
+                        ? SyncCalls.UNSEEN
+                        : SyncCalls.perAppend(
+                                contender, Workload.noise(Workload.RECORD_BYTES), directory));
     }
 }

@@ -1,13 +1,16 @@
 package proglog.bench.compare;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.bench.Numbers;
+import proglog.bench.compare.others.OtherSystems;
 
 /// A report of a comparison as Markdown.
 final class CompareTable {
@@ -21,8 +24,41 @@ final class CompareTable {
         | system | version | settings | synced when an append is acknowledged | syncs seen for one append |
         |---|---|---|---|---|
         %s
+        %s%s\
+        """
+                .formatted(
+                        report.machine().origin(report.commit(), report.scale()),
+                        systems(report),
+                        section(
+                                "Keyed JSON events",
+                                report,
+                                OtherSystems.OURS_KAFKA,
+                                EventLoads::measured),
+                        section(
+                                "Incompressible records",
+                                report,
+                                ProglogSystem.NAME,
+                                load -> !EventLoads.measured(load)));
+    }
 
-        The medians of the rounds:
+    private static String section(
+            String title, CompareReport report, String ours, Predicate<Comparison> belongs) {
+        List<Comparison> loads = report.comparisons().stream().filter(belongs).toList();
+        List<String> systems =
+                report.systems().stream()
+                        .map(CompareReport.Entrant::name)
+                        .filter(name ->
+                                loads.stream().anyMatch(load -> result(load, name).isPresent()))
+                        .sorted(Comparator.comparing(name -> !name.equals(ours)))
+                        .toList();
+        if (systems.isEmpty()) {
+            return "";
+        }
+        return """
+
+        ### %s
+
+        The medians of the rounds. In brackets is `%s` over that system: the median of the rounds' ratios.
 
         %s
 
@@ -31,15 +67,23 @@ final class CompareTable {
         %s
         """
                 .formatted(
-                        report.machine().origin(report.commit(), report.scale()),
-                        systems(report),
-                        table(report, each -> Numbers.show(each.median())),
+                        title,
+                        ours,
+                        table(loads, systems, (load, each) -> median(load, each, ours)),
                         table(
-                                report,
-                                each ->
+                                loads,
+                                systems,
+                                (_, each) ->
                                         Numbers.show(each.min())
                                                 + " – "
                                                 + Numbers.show(each.max())));
+    }
+
+    private static String median(Comparison load, Comparison.Result result, String ours) {
+        String median = Numbers.show(result.median());
+        return result.system().equals(ours) || result(load, ours).isEmpty()
+                ? median
+                : "%s (%s)".formatted(median, Numbers.show(result.ratio()));
     }
 
     private static String systems(CompareReport report) {
@@ -70,17 +114,22 @@ final class CompareTable {
     }
 
     // A row for each load, and a column for each system.
-    private static String table(CompareReport report, Function<Comparison.Result, String> cell) {
-        List<String> systems = report.systems().stream().map(CompareReport.Entrant::name).toList();
+    private static String table(
+            List<Comparison> loads,
+            List<String> systems,
+            BiFunction<Comparison, Comparison.Result, String> cell) {
         List<String> rows = new ArrayList<>();
         rows.add(row("load", systems.stream().map(name -> "`" + name + "`")));
         rows.add("|---|" + "---:|".repeat(systems.size()));
-        for (Comparison load : report.comparisons()) {
+        for (Comparison load : loads) {
             rows.add(
                     row(
                             question(load),
                             systems.stream()
-                                    .map(name -> result(load, name).map(cell).orElse("–"))));
+                                    .map(name ->
+                                            result(load, name)
+                                                    .map(each -> cell.apply(load, each))
+                                                    .orElse("–"))));
         }
         return String.join("\n", rows);
     }

@@ -40,6 +40,8 @@ record ComparedLoad(
     enum Frequency {
         /// Many rounds, after some that do not count.
         OFTEN,
+        /// As many rounds as fit the time budget, after one that does not count.
+        LONG,
         /// A few rounds, and none before: they would warm up what is to be measured cold.
         AT_ONCE,
         /// Rounds that take seconds.
@@ -88,6 +90,7 @@ record ComparedLoad(
                         ComparedSystem::append));
         all.put("callers", callers());
         all.put("memory", memory());
+        all.putAll(EventLoads.all());
         all.put("rebalance", rebalance());
         all.put("failover", failover());
         return all;

@@ -20,7 +20,8 @@ record Comparison(
     /// @param median over the rounds
     /// @param min of the rounds
     /// @param max of the rounds
-    /// @param ratio ours over this one, round by round: the median; 1 if ours has no result
+    /// @param ratio ours over this one, round by round: the median. Ours is `ours`, or else
+    ///   `ours-kafka`; 1 if neither has a result
     /// @param minRatio of the rounds
     /// @param maxRatio of the rounds
     record Result(

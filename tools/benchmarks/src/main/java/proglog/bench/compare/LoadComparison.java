@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import proglog.bench.Scale;
 import proglog.bench.compare.others.ComparedSystem;
+import proglog.bench.compare.others.OtherSystems;
 
 /// Runs one load on all systems in turns, so that a disturbance affects all of them. For one thread
 /// only.
@@ -41,10 +42,12 @@ final class LoadComparison {
         switch (load.rounds()) {
             case OFTEN -> {
                 warmUp();
-                long start = System.nanoTime();
-                for (int round = 0; round < scale.rounds() && isTime(round, start); round++) {
-                    round(round);
-                }
+                roundsInBudget();
+            }
+            case LONG -> {
+                round(0);
+                rounds.clear();
+                roundsInBudget();
             }
             case AT_ONCE -> rounds(MIN_ROUNDS);
             case SELDOM -> rounds(scale.rounds());
@@ -59,6 +62,13 @@ final class LoadComparison {
 
     private void rounds(int count) throws IOException, InterruptedException {
         for (int round = 0; round < count; round++) {
+            round(round);
+        }
+    }
+
+    private void roundsInBudget() throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        for (int round = 0; round < scale.rounds() && isTime(round, start); round++) {
             round(round);
         }
     }
@@ -126,7 +136,7 @@ final class LoadComparison {
             for (ComparedSystem contender : contenders) {
                 String name = contender.info().name();
                 List<Double> own = row(name, i);
-                List<Double> ours = row(ProglogSystem.NAME, i);
+                List<Double> ours = ours(i);
                 if (!failures.containsKey(name) && !own.isEmpty()) {
                     results.add(Comparison.Result.of(name, own, ours.isEmpty() ? own : ours));
                 }
@@ -140,6 +150,14 @@ final class LoadComparison {
                             results));
         }
         return all;
+    }
+
+    // What the others are compared with: our own client, or else Kafka's client on our nodes.
+    private List<Double> ours(int number) {
+        List<Double> ours = row(ProglogSystem.NAME, number);
+        return ours.isEmpty() && !failures.containsKey(OtherSystems.OURS_KAFKA)
+                ? row(OtherSystems.OURS_KAFKA, number)
+                : ours;
     }
 
     private List<Double> row(String name, int number) {

@@ -3,25 +3,23 @@ package proglog.bench.compare;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import proglog.Bytes;
 import proglog.CommitLogException;
-import proglog.bench.BenchProcess;
+import proglog.bench.AckCounter;
 import proglog.bench.RawFiles;
 import proglog.bench.cluster.BenchCluster;
 import proglog.bench.cluster.BenchNode;
-import proglog.bench.compare.others.AckCounter;
+import proglog.bench.cluster.ServeCommand;
 import proglog.bench.compare.others.ComparedSystem;
 import proglog.bench.compare.others.SystemInfo;
 import proglog.loadbalance.Consumer;
-import proglog.loadbalance.Main;
 import proglog.loadbalance.Producer;
 import proglog.loadbalance.Proglog;
 
-/// Three processes of `./proglog run ch09`, asked by its client library. For one thread only.
+/// Three processes of `proglog serve`, called by our client library. For one thread only.
 final class ProglogSystem implements ComparedSystem {
 
     static final String NAME = "ours";
@@ -29,12 +27,11 @@ final class ProglogSystem implements ComparedSystem {
 
     private static final int POLL_INTERVAL = 256; // at a clock that would cost more than a record
 
-    private static final List<String> HEAP = List.of("-Xms1G", "-Xmx1G"); // as Kafka has
     private static final SystemInfo FACTS =
             new SystemInfo(
                     NAME,
                     "these sources",
-                    "mutual TLS, as always; Kafka's heap of 1 GiB; the client's defaults",
+                    "`proglog serve`; mutual TLS; Kafka's heap of 1 GiB; the client's defaults",
                     true,
                     "the record, by 2 of 3 nodes at least");
 
@@ -53,18 +50,12 @@ final class ProglogSystem implements ComparedSystem {
 
     /// Starts the cluster in a new `directory`.
     static ProglogSystem start(Path directory) throws IOException, InterruptedException {
-        return start(directory, FACTS, HEAP);
+        return start(directory, FACTS, ServeCommand.here());
     }
 
     /// The same with the nodes of another checkout, which is built. The client is ours.
     static ProglogSystem start(Path directory, Path checkout)
             throws IOException, InterruptedException {
-        List<String> flags = new ArrayList<>(HEAP);
-        flags.addAll(
-                List.of(
-                        "-cp",
-                        BenchProcess.classPath(
-                                checkout, "ch09-loadbalance"))); // the last one counts
         SystemInfo info =
                 new SystemInfo(
                         OTHER,
@@ -72,12 +63,12 @@ final class ProglogSystem implements ComparedSystem {
                         "its nodes, and our client",
                         true,
                         FACTS.synced());
-        return start(directory, info, flags);
+        return start(directory, info, new ServeCommand(checkout));
     }
 
-    private static ProglogSystem start(Path directory, SystemInfo info, List<String> flags)
+    private static ProglogSystem start(Path directory, SystemInfo info, ServeCommand serve)
             throws IOException, InterruptedException {
-        BenchCluster cluster = BenchCluster.start(directory, flags, Main.class, List.of());
+        BenchCluster cluster = BenchCluster.start(directory, serve);
         Proglog proglog = Proglog.connect(cluster.target(), cluster.client());
         return new ProglogSystem(info, cluster, proglog, proglog.producer());
     }

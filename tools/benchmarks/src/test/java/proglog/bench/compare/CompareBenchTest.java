@@ -43,9 +43,11 @@ class CompareBenchTest {
     void refusesWhatItCannotMeasure() {
         assertThat(command.execute("--only=batch")).isEqualTo(2);
         assertThat(command.execute("--systems=pulsar")).isEqualTo(2);
+        assertThat(command.execute("--profiler=missing.so")).isEqualTo(2);
 
         assertThat(err.toString())
                 .contains("--only is batch, must be one of after-batches, batches, reads")
+                .contains("--profiler is missing.so, must be a file")
                 .contains("--systems is pulsar, must be one of kafka-sync, kafka");
     }
 
@@ -53,27 +55,57 @@ class CompareBenchTest {
     @Tag("slow") // it downloads the other systems and starts eighteen processes
     @Timeout(600)
     void measuresEverySystemAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
-        CompareReport report = run(directory, OtherSystems.NAMES);
+        CompareReport report =
+                run(directory, List.copyOf(ComparedLoad.all().keySet()), OtherSystems.NAMES);
 
         assertThat(report.absent()).isEmpty();
         assertThat(report.systems()).hasSize(1 + OtherSystems.NAMES.size());
         assertThat(report.comparisons())
                 .filteredOn(comparison -> !comparison.name().equals("rebalance"))
-                .hasSize(15)
+                .filteredOn(comparison -> !EventLoads.measured(comparison))
+                .hasSize(13)
                 .allSatisfy(comparison ->
                         assertThat(comparison.results()).hasSize(1 + OtherSystems.NAMES.size()));
+        assertThat(report.comparisons())
+                .filteredOn(EventLoads::measured)
+                .hasSize(22)
+                .allSatisfy(comparison -> assertThat(comparison.results()).hasSize(3));
         assertThat(directory).isEmptyDirectory();
     }
 
-    private CompareReport run(Path directory, List<String> systems) throws Exception {
+    @Test
+    @Tag("slow") // it starts six processes
+    @Timeout(300)
+    void measuresServeWithBothClients(@TempDir Path directory) throws Exception {
+        CompareReport report =
+                run(
+                        directory,
+                        List.of("defaults-1", "steady", "failover"),
+                        List.of(OtherSystems.OURS_KAFKA));
+
+        assertThat(report.absent()).isEmpty();
+        assertThat(report.comparisons())
+                .flatExtracting(Comparison::results)
+                .hasSize(5 + 2 + 2)
+                .allMatch(result -> result.median() > 0);
+        assertThat(report.comparisons())
+                .filteredOn(comparison -> comparison.name().equals("defaults-1-disk"))
+                .flatExtracting(Comparison::results)
+                .singleElement()
+                .satisfies(disk -> assertThat(disk.median()).isBetween(330.0, 500.0));
+    }
+
+    private CompareReport run(Path directory, List<String> loads, List<String> systems)
+            throws Exception {
         return new CompareRun(
                         directory,
                         TINY,
-                        List.copyOf(ComparedLoad.all().keySet()),
+                        loads,
                         systems,
                         false,
                         Duration.ofMillis(100),
                         1,
+                        Optional.empty(),
                         Optional.empty(),
                         new StatusLine(new PrintWriter(err), false))
                 .run();

@@ -46,8 +46,39 @@ class CompareTableTest {
     void hasARowForEachLoadAndAColumnForEachSystem() {
         assertThat(CompareTable.markdown(REPORT))
                 .contains("| load | `ours` | `kafka` |\n|---|---:|---:|\n")
-                .contains("| one by one: p50 (µs, less is better) | 900 | 1,800 |\n")
+                .contains("| one by one: p50 (µs, less is better) | 900 | 1,800 (0.50) |\n")
                 .contains("| one by one: p50 (µs, less is better) | 800 – 950 | 1,500 – 2,100 |\n");
+    }
+
+    @Test
+    void eventsHaveATableOfTheSystemsThatTookThem() {
+        var ours = new CompareReport.Entrant("ours-kafka", "1", "", true, "", -1);
+        var disk =
+                new Comparison(
+                        "zstd-1-disk",
+                        "disk",
+                        "bytes",
+                        true,
+                        List.of(
+                                Comparison.Result.of("kafka", List.of(40.0), List.of(42.0)),
+                                Comparison.Result.of("ours-kafka", List.of(42.0), List.of(42.0))));
+        CompareReport report =
+                CompareReport.of(
+                        false,
+                        Scale.quick(),
+                        "c0ffee",
+                        REPORT.machine(),
+                        List.of(REPORT.systems().getFirst(), REPORT.systems().getLast(), ours),
+                        Map.of(),
+                        List.of(REPORT.comparisons().getFirst(), disk));
+
+        assertThat(CompareTable.markdown(report))
+                .containsSubsequence(
+                        "### Keyed JSON events",
+                        "| load | `ours-kafka` | `kafka` |\n",
+                        "| disk (bytes, less is better) | 42 | 40 (1.05) |\n",
+                        "### Incompressible records",
+                        "| load | `ours` | `kafka` |\n");
     }
 
     @Test

@@ -70,6 +70,24 @@ class LoadComparisonTest {
     }
 
     @Test
+    void withoutOurClientOurNodesUnderKafkasClientAreCompared() throws Exception {
+        var load =
+                new ComparedLoad(
+                        LOAD.questions(),
+                        (_, _) -> {},
+                        ComparedLoad.Frequency.LONG,
+                        LOAD.measure());
+        List<ComparedSystem> systems = List.of(new Steady("kafka", 4), new Steady("ours-kafka", 2));
+
+        List<Comparison> comparisons = new LoadComparison(systems, load, rounds(3)).run();
+
+        assertThat(comparisons.getFirst().results())
+                .extracting(Comparison.Result::ratio)
+                .containsExactly(0.5, 1.0);
+        assertThat(turns).hasSize(2 * (1 + 3));
+    }
+
+    @Test
     void aSystemThatFailsIsOut() throws Exception {
         LoadComparison comparison =
                 new LoadComparison(

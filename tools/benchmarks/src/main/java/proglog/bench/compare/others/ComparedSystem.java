@@ -3,8 +3,10 @@ package proglog.bench.compare.others;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import proglog.bench.compare.events.EventClients;
 
 /// A system that stores records on three nodes, in one configuration, with its own client. Many
 /// threads may append at once; the rest is for one thread.
@@ -39,6 +41,11 @@ public interface ComparedSystem extends AutoCloseable {
     /// groups.
     default OptionalDouble rebalanceSeconds() throws IOException, InterruptedException {
         return OptionalDouble.empty();
+    }
+
+    /// Its clients for the loads of JSON events; empty unless Kafka's client calls it.
+    default Optional<EventClients> events() {
+        return Optional.empty();
     }
 
     /// Kills the leader with SIGKILL.

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import proglog.bench.AckCounter;
 import proglog.bench.Await;
 import proglog.bench.etcd.v3.KVGrpc;
 import proglog.bench.etcd.v3.PutRequest;

@@ -3,6 +3,7 @@ package proglog.bench.compare.others;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
 import proglog.bench.Await;
+import proglog.bench.compare.events.Brokers;
 import proglog.cli.FreePorts;
 
 /// Three processes that serve Kafka's clients, in the order of their numbers as brokers. For one
@@ -22,6 +24,7 @@ import proglog.cli.FreePorts;
 final class KafkaCluster implements AutoCloseable {
 
     private static final int NODES = 3;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final String HOST = "127.0.0.1:";
 
     private final String version;
@@ -127,6 +130,8 @@ final class KafkaCluster implements AutoCloseable {
         try (Admin admin = admin()) {
             Await.until(
                     "three brokers of Kafka",
+                    Await.TIMEOUT,
+                    POLL_INTERVAL,
                     () -> {
                         requireAlive();
                         return admin.describeCluster().nodes().get().size() == NODES;
@@ -144,10 +149,10 @@ final class KafkaCluster implements AutoCloseable {
         return Admin.create(Map.copyOf(clientSettings));
     }
 
-    /// Creates a topic of one partition on all three nodes.
-    void createTopic(String topic, Map<String, String> settings)
+    /// Creates a topic with each partition on all three nodes.
+    void createTopic(String topic, int partitions, Map<String, String> settings)
             throws IOException, InterruptedException {
-        NewTopic created = new NewTopic(topic, 1, (short) NODES).configs(settings);
+        NewTopic created = new NewTopic(topic, partitions, (short) NODES).configs(settings);
         try (Admin admin = admin()) {
             admin.createTopics(List.of(created)).all().get();
             awaitInSync(topic);
@@ -174,27 +179,43 @@ final class KafkaCluster implements AutoCloseable {
         try (Admin admin = admin()) {
             Await.until(
                     topic + " in sync on three nodes",
-                    () -> partition(admin, topic).isr().size() == NODES);
+                    Await.TIMEOUT,
+                    POLL_INTERVAL,
+                    () ->
+                            partitions(admin, topic).stream()
+                                    .allMatch(each -> each.isr().size() == NODES));
         }
     }
 
-    private static TopicPartitionInfo partition(Admin admin, String topic)
+    private static List<TopicPartitionInfo> partitions(Admin admin, String topic)
             throws InterruptedException, ExecutionException {
         return admin.describeTopics(List.of(topic)).topicNameValues().values().stream()
                 .findFirst()
                 .orElseThrow()
                 .get()
-                .partitions()
-                .getFirst();
+                .partitions();
     }
 
     /// The process that leads `topic`.
     Server leader(String topic) throws IOException, InterruptedException {
         try (Admin admin = admin()) {
-            return servers.get(partition(admin, topic).leader().id());
+            return servers.get(partitions(admin, topic).getFirst().leader().id());
         } catch (ExecutionException failure) {
             throw new IOException("no leader is known for " + topic, failure.getCause());
         }
+    }
+
+    /// These nodes, on which new topics have `settings` and a name that begins with `prefix`.
+    Brokers brokers(String prefix, Map<String, String> settings) {
+        return new Brokers(
+                clientSettings,
+                partitions -> {
+                    String topic = prefix + "-events" + partitions;
+                    createTopic(topic, partitions, settings);
+                    return topic;
+                },
+                () -> servers.stream().map(Server::id).toList(),
+                servers.stream().map(server -> server.home().resolve("data")).toList());
     }
 
     String version() {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -16,6 +17,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import proglog.bench.AckCounter;
+import proglog.bench.compare.events.EventClients;
 
 /// A topic of Kafka with one partition on three nodes.
 final class KafkaTopic implements ComparedSystem {
@@ -23,24 +26,27 @@ final class KafkaTopic implements ComparedSystem {
     private static final int BATCH_BYTES = 1_000_000; // brokers reject larger batches
 
     private static final String CLIENT =
-            "min.insync.replicas=2; the producer's acks=all, batch.size=1000000 and, one by one,"
-                    + " linger.ms=0";
+            "min.insync.replicas=2; acks=all; for incompressible records batch.size=1000000"
+                    + " and, one by one, linger.ms=0";
 
     private final KafkaCluster cluster;
     private final SystemInfo info;
     private final KafkaProducer<byte[], byte[]> batches;
     private final KafkaProducer<byte[], byte[]> singles;
+    private final EventClients events;
     private List<Server> killed = List.of();
 
     private KafkaTopic(
             KafkaCluster cluster,
             SystemInfo info,
             KafkaProducer<byte[], byte[]> batches,
-            KafkaProducer<byte[], byte[]> singles) {
+            KafkaProducer<byte[], byte[]> singles,
+            EventClients events) {
         this.cluster = cluster;
         this.info = info;
         this.batches = batches;
         this.singles = singles;
+        this.events = events;
     }
 
     /// A topic whose brokers sync each batch before they acknowledge it.
@@ -85,12 +91,13 @@ final class KafkaTopic implements ComparedSystem {
             throws IOException, InterruptedException {
         Map<String, String> all = new HashMap<>(settings);
         all.put("min.insync.replicas", "2");
-        cluster.createTopic(info.name(), all);
+        cluster.createTopic(info.name(), 1, all);
         return new KafkaTopic(
                 cluster,
                 info,
                 producer(cluster, Map.of(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES)),
-                producer(cluster, Map.of(ProducerConfig.LINGER_MS_CONFIG, 0)));
+                producer(cluster, Map.of(ProducerConfig.LINGER_MS_CONFIG, 0)),
+                new EventClients(cluster.brokers(info.name(), all)));
     }
 
     private static KafkaProducer<byte[], byte[]> producer(
@@ -160,6 +167,11 @@ final class KafkaTopic implements ComparedSystem {
     }
 
     @Override
+    public Optional<EventClients> events() {
+        return Optional.of(events);
+    }
+
+    @Override
     public void killLeader() throws IOException, InterruptedException {
         Server leader = cluster.leader(info.name());
         killed = List.of(leader);
@@ -182,6 +194,7 @@ final class KafkaTopic implements ComparedSystem {
 
     @Override
     public void close() {
+        events.close();
         batches.close(Duration.ZERO);
         singles.close(Duration.ZERO);
     }

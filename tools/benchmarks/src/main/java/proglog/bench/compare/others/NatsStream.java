@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import proglog.bench.AckCounter;
 import proglog.bench.Await;
 
 /// A stream of NATS JetStream on three nodes.

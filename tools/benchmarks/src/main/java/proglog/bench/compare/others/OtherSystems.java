@@ -14,10 +14,12 @@ public final class OtherSystems implements AutoCloseable {
 
     private static final String KAFKA_SYNC = "kafka-sync";
     private static final String KAFKA = "kafka";
-    private static final String OURS_KAFKA = "ours-kafka";
     private static final String ETCD = "etcd";
     private static final String NATS_SYNC = "nats-sync";
     private static final String NATS = "nats";
+
+    /// The name of our nodes when Kafka's client calls them.
+    public static final String OURS_KAFKA = "ours-kafka";
 
     /// The names of all systems.
     public static final List<String> NAMES =
@@ -70,7 +72,7 @@ public final class OtherSystems implements AutoCloseable {
                 names,
                 List.of(OURS_KAFKA),
                 (_, home) -> {
-                    kafka.add(OurBrokers.start(home, OURS_KAFKA, encryption.isOn()));
+                    kafka.add(OurBrokers.start(home, encryption.isOn()));
                     contenders.add(KafkaTopic.ofOurs(kafka.getLast(), OURS_KAFKA));
                 });
         attempt(

@@ -18,7 +18,7 @@ import proglog.bench.Await;
 final class Rebalance implements AutoCloseable {
 
     /// Of the topic and of the group.
-    static final String NAME = "rebalance";
+    private static final String NAME = "rebalance";
 
     private static final int CONSUMERS = 3;
 

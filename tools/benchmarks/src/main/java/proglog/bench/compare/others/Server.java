@@ -46,6 +46,10 @@ final class Server implements AutoCloseable {
         control = ProcessControl.ofChild(process);
     }
 
+    Path home() {
+        return home;
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }

@@ -1,4 +1,4 @@
-package proglog.bench.compare.others;
+package proglog.bench;
 
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
