@@ -1,7 +1,6 @@
 package proglog.torture;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -19,18 +19,22 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
-import proglog.Bytes;
 import proglog.Deadline;
+import proglog.grpc.Parts;
+import proglog.loadbalance.NamedLog;
+import proglog.loadbalance.StoredMessage;
 import proglog.security.TlsFiles;
 
-/// Kafka's clients for Java in a run: a producer, and a group of two consumers. For many threads.
+/// Kafka's clients for Java in a run: a producer for each codec, and a group of two consumers. At
+/// the end the topic is read through both Kafka's protocol and gRPC. For many threads.
 final class KafkaClients {
 
     static final int PORT = 8405;
@@ -38,8 +42,10 @@ final class KafkaClients {
     static final int PARTITIONS = 2;
 
     private static final int CONSUMERS = 2;
-    private static final int BURST =
-            5; // records between two pauses, so that several batches are in flight
+    private static final int BURST = 12; // between two pauses: several batches are in flight
+    private static final int BATCH_BYTES = 200; // about four records
+    private static final int TURN = 3 * BURST; // records of a producer before the next one sends
+    private static final int SINGLE_READS = 20; // of a partition
     private static final Duration PATIENCE = Duration.ofMinutes(5); // more than any episode takes
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration CALL =
@@ -48,6 +54,8 @@ final class KafkaClients {
     private final Map<String, Object> settings;
     private final List<LogLedger.Life> ledgers =
             new ArrayList<>(); // filled before the clients start
+    private final LogOperator operator;
+    private final long seed;
     private final ClientContext context;
     private final ViolationLog violations;
     private final List<KafkaHistory> histories =
@@ -56,8 +64,15 @@ final class KafkaClients {
                     .toList();
     private volatile boolean isChecked; // set once, by the producer's thread
 
-    KafkaClients(TortureCluster cluster, ClientContext context, ViolationLog violations)
+    KafkaClients(
+            TortureCluster cluster,
+            LogOperator operator,
+            long seed,
+            ClientContext context,
+            ViolationLog violations)
             throws IOException {
+        this.operator = operator;
+        this.seed = seed;
         this.context = context;
         this.violations = violations;
         this.settings = settings(cluster, "root");
@@ -94,12 +109,16 @@ final class KafkaClients {
             }
         }
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            ledgers.add(context.ledger().created(partition == 0 ? NAME : NAME + ":" + partition));
+            ledgers.add(context.ledger().created(logOf(partition)));
         }
         clients.add("Kafka's producer", () -> produceAndCheck(pauseMillis));
         for (int number = 1; number <= CONSUMERS; number++) {
             clients.add("Kafka's consumer " + number, this::consume);
         }
+    }
+
+    private static String logOf(int partition) {
+        return partition == 0 ? NAME : NAME + ":" + partition;
     }
 
     private void produceAndCheck(long pauseMillis) throws InterruptedException {
@@ -111,60 +130,82 @@ final class KafkaClients {
                                     POLL,
                                     () -> histories.stream().allMatch(KafkaHistory::isDelivered));
             for (int partition = 0; partition < PARTITIONS; partition++) {
-                histories.get(partition).check(readAll(partition)).forEach(violations::add);
+                List<Long> numbers = readAll(partition);
+                readThroughGrpc(partition, numbers);
+                histories.get(partition).check(numbers).forEach(violations::add);
             }
         } finally {
             isChecked = true;
         }
     }
 
+    // The producers take turns, so that each log has all codecs and its numbers still grow.
     private void produce(long pauseMillis) throws InterruptedException {
-        Map<String, Object> own = new HashMap<>(settings);
-        own.put("delivery.timeout.ms", (int) PATIENCE.toMillis());
-        own.put("max.block.ms", PATIENCE.toMillis());
-        own.put("batch.size", 100);
-        try (var producer = new KafkaProducer<>(own, new LongSerializer(), new LongSerializer())) {
+        List<String> codecs = KafkaRecords.codecs(seed);
+        try (Parts parts = new Parts()) {
+            var producers =
+                    codecs.stream()
+                            .map(codec -> parts.add(producer(codec), KafkaProducer::close))
+                            .toList();
             for (long number = 0; number % BURST != 0 || context.pause(pauseMillis); number++) {
-                long sent = number;
-                int partition = (int) (number % PARTITIONS);
-                var _ =
-                        producer.send(
-                                new ProducerRecord<>(NAME, partition, null, sent),
-                                (stored, failure) -> {
-                                    if (failure == null) {
-                                        acknowledged(partition, sent, stored.offset());
-                                    } else {
-                                        violations.add(
-                                                "Kafka's producer gets through every fault",
-                                                failure.toString());
-                                    }
-                                });
+                int turn = (int) (number / TURN % codecs.size());
+                send(producers.get(turn), codecs.get(turn), number);
+                if ((number + 1) % TURN == 0) {
+                    producers.get(turn).flush();
+                }
             }
         }
     }
 
+    private KafkaProducer<byte[], Long> producer(String codec) {
+        Map<String, Object> own = new HashMap<>(settings);
+        own.put("delivery.timeout.ms", (int) PATIENCE.toMillis());
+        own.put("max.block.ms", PATIENCE.toMillis());
+        own.put("batch.size", BATCH_BYTES);
+        own.put("linger.ms", 20);
+        own.put("compression.type", codec);
+        return new KafkaProducer<>(own, new ByteArraySerializer(), new LongSerializer());
+    }
+
+    private void send(KafkaProducer<byte[], Long> producer, String codec, long number) {
+        int partition = (int) (number % PARTITIONS);
+        var _ =
+                producer.send(
+                        KafkaRecords.toSend(NAME, partition, number),
+                        (stored, failure) -> {
+                            if (failure == null) {
+                                acknowledged(partition, number, stored.offset());
+                                context.figures()
+                                        .count("records acknowledged with compression " + codec);
+                            } else {
+                                violations.add(
+                                        "Kafka's producer gets through every fault",
+                                        failure.toString());
+                            }
+                        });
+    }
+
     private void acknowledged(int partition, long number, long offset) {
         histories.get(partition).acknowledged(number, offset);
-        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
-        ledgers.get(partition).acknowledged(offset, Bytes.wrap(value));
+        ledgers.get(partition).acknowledged(offset, KafkaRecords.value(number));
         context.figures().count("records acknowledged to Kafka's producer");
     }
 
-    private KafkaConsumer<Long, Long> consumer(Map<String, Object> more) {
+    private KafkaConsumer<byte[], Long> consumer(Map<String, Object> more) {
         Map<String, Object> own = new HashMap<>(settings);
         own.putAll(more);
         own.put("enable.auto.commit", false);
         own.put("auto.offset.reset", "earliest");
-        return new KafkaConsumer<>(own, new LongDeserializer(), new LongDeserializer());
+        return new KafkaConsumer<>(own, new ByteArrayDeserializer(), new LongDeserializer());
     }
 
     private void consume() {
         try (var consumer = consumer(Map.of("group.id", NAME, "session.timeout.ms", 10_000))) {
             consumer.subscribe(List.of(NAME));
             while (!isChecked) {
-                ConsumerRecords<Long, Long> records = consumer.poll(POLL);
-                for (ConsumerRecord<Long, Long> record : records) {
-                    histories.get(record.partition()).delivered(record.value(), record.offset());
+                ConsumerRecords<byte[], Long> records = consumer.poll(POLL);
+                for (ConsumerRecord<byte[], Long> record : records) {
+                    histories.get(record.partition()).delivered(checked(record), record.offset());
                     context.figures().count("records that Kafka's group got");
                 }
                 if (!records.isEmpty()) {
@@ -176,7 +217,7 @@ final class KafkaClients {
     }
 
     private void commit(
-            KafkaConsumer<Long, Long> consumer, Map<TopicPartition, OffsetAndMetadata> next) {
+            KafkaConsumer<byte[], Long> consumer, Map<TopicPartition, OffsetAndMetadata> next) {
         try {
             List<Long> known = histories.stream().map(KafkaHistory::committed).toList();
             consumer.committed(next.keySet(), CALL)
@@ -205,9 +246,43 @@ final class KafkaClients {
             consumer.assign(place);
             long end = consumer.endOffsets(place, PATIENCE).getOrDefault(place.getFirst(), 0L);
             while (numbers.size() < end && !deadline.hasPassed()) {
-                consumer.poll(POLL).forEach(record -> numbers.add(record.value()));
+                consumer.poll(POLL).forEach(record -> numbers.add(checked(record)));
             }
         }
         return numbers;
+    }
+
+    // Returns the record's number.
+    private long checked(ConsumerRecord<byte[], Long> record) {
+        histories
+                .get(record.partition())
+                .read(
+                        "Kafka's consumer",
+                        record.offset(),
+                        record.value(),
+                        Optional.of(KafkaRecords.received(record)));
+        return record.value();
+    }
+
+    // All records as a stream, then single ones, most of which are inside a batch.
+    private void readThroughGrpc(int partition, List<Long> numbers) throws InterruptedException {
+        KafkaHistory history = histories.get(partition);
+        NamedLog log = operator.client().log(logOf(partition));
+        try (var consumer = log.consumer(0)) {
+            for (int offset = 0; offset < numbers.size(); offset++) {
+                var found = consumer.poll(PATIENCE).map(StoredMessage::message);
+                history.read("a gRPC stream", offset, numbers.get(offset), found);
+                if (found.isEmpty()) {
+                    return;
+                }
+                context.figures().count("records of Kafka's producers compared through gRPC");
+            }
+        }
+        Random random = new Random(seed + partition);
+        for (int i = 0; i < Math.min(SINGLE_READS, numbers.size()); i++) {
+            int offset = random.nextInt(numbers.size());
+            var found = Optional.of(log.read(offset).message());
+            history.read("a gRPC read", offset, numbers.get(offset), found);
+        }
     }
 }

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import proglog.loadbalance.Message;
 
-/// What the only producer of a partition was told, and what its group has done. The producer sends
+/// What the producers of a partition were told, and what its group has done. The producers send
 /// growing numbers. For many threads.
 final class KafkaHistory {
 
@@ -28,6 +30,19 @@ final class KafkaHistory {
     synchronized void delivered(long number, long offset) {
         if (delivered.computeIfAbsent(offset, _ -> number) != number) {
             broke("an offset has one record", "another at " + offset);
+        }
+    }
+
+    /// `reader` has `found` this at `offset`, where the record of `number` belongs.
+    synchronized void read(String reader, long offset, long number, Optional<Message> found) {
+        if (!found.equals(Optional.of(KafkaRecords.message(number)))) {
+            broke(
+                    reader + " gets the key, headers and value that were sent",
+                    "%s for %s at %s"
+                            .formatted(
+                                    found.map(Message::toString).orElse("nothing"),
+                                    number,
+                                    offset));
         }
     }
 

@@ -64,8 +64,8 @@ final class NamedLogClients {
         var _ =
                 ClusterObserver.await(
                         TortureRun.START, () -> operator.list().size() == names.size());
-        new KafkaClients(cluster, context, violations)
-                .start(clients, 8 * settings.timing().pause().toMillis());
+        new KafkaClients(cluster, operator, settings.seed(), context, violations)
+                .start(clients, 16 * settings.timing().pause().toMillis());
         var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == count());
         clients.add("operator", this::operate);
         startedAt = context.history().now();

@@ -3,7 +3,9 @@ package proglog.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import proglog.loadbalance.Message;
 
 final class KafkaHistoryTest {
 
@@ -33,6 +35,21 @@ final class KafkaHistoryTest {
         assertThat(broken(0L, 0L))
                 .anyMatch(text -> text.contains("once and in order"))
                 .anyMatch(text -> text.contains("loses no acknowledged record"));
+    }
+
+    @Test
+    void findsARecordThatAReaderGetsChangedOrNotAtAll() {
+        Message sent = KafkaRecords.message(2);
+        history.read("same", 0, 2, Optional.of(sent));
+        assertThat(broken(2L)).isEmpty();
+
+        history.read("key", 0, 2, Optional.of(sent.withKey("other")));
+        history.read(
+                "headers", 0, 2, Optional.of(new Message(sent.key(), List.of(), sent.value())));
+        history.read("neighbour", 0, 2, Optional.of(KafkaRecords.message(4)));
+        history.read("missing", 0, 2, Optional.empty());
+
+        assertThat(broken(2L)).hasSize(4).allMatch(text -> text.contains("that were sent"));
     }
 
     @Test
