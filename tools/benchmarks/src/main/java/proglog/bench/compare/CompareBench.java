@@ -173,6 +173,7 @@ public final class CompareBench implements Callable<Integer> {
                                 kills.orElse(options.scale().name().equals("quick") ? 1 : KILLS)),
                         checkout,
                         profiler.map(library -> new Profiler(library, profiles)),
+                        options.json(),
                         progress)
                 .run();
     }

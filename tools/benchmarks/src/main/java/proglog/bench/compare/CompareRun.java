@@ -1,6 +1,7 @@
 package proglog.bench.compare;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import proglog.security.TlsFiles;
 /// @param kills how often the leader of each is killed
 /// @param checkout another version of ours that takes part
 /// @param profiler profiles one more turn of each event load
+/// @param json gets the report so far after each load, so that a run that is cut short leaves one
 /// @param progress shows the current load
 record CompareRun(
         Path directory,
@@ -47,6 +49,7 @@ record CompareRun(
         int kills,
         Optional<Path> checkout,
         Optional<Profiler> profiler,
+        Optional<Path> json,
         StatusLine progress) {
 
     private static final long DISK_BYTES = 24L << 30; // all systems, three copies each
@@ -125,6 +128,16 @@ record CompareRun(
                 comparison
                         .failures()
                         .forEach((name, why) -> absent.put(name + " " + load.getKey(), why));
+                if (json.isPresent()) {
+                    var entrants =
+                            contenders.stream()
+                                    .map(each -> entrant(each.info(), SyncCalls.UNSEEN))
+                                    .toList();
+                    var soFar =
+                            CompareReport.of(
+                                    isPlain, scale, commit, machine, entrants, absent, comparisons);
+                    Files.writeString(json.get(), soFar.toJson() + System.lineSeparator());
+                }
                 if (profiler.isPresent() && comparison.failures().isEmpty()) {
                     profile(contenders, load.getKey(), profiler.get());
                 }
@@ -135,7 +148,7 @@ record CompareRun(
         }
         List<CompareReport.Entrant> entrants = new ArrayList<>();
         for (ComparedSystem each : contenders) {
-            entrants.add(entrant(each, scratch.next()));
+            entrants.add(entrant(each.info(), syncs(each, scratch.next())));
         }
         return CompareReport.of(isPlain, scale, commit, machine, entrants, absent, comparisons);
     }
@@ -160,9 +173,14 @@ record CompareRun(
         turns.failures().forEach((name, why) -> absent.put(name + " warm-up", why));
     }
 
-    private CompareReport.Entrant entrant(ComparedSystem contender, Path directory)
+    private double syncs(ComparedSystem contender, Path directory)
             throws IOException, InterruptedException {
-        SystemInfo info = contender.info();
+        return hasOnlyEvents()
+                ? SyncCalls.UNSEEN
+                : SyncCalls.perAppend(contender, Workload.noise(Workload.RECORD_BYTES), directory);
+    }
+
+    private CompareReport.Entrant entrant(SystemInfo info, double syncs) {
         return new CompareReport.Entrant(
                 info.name(),
                 info.version(),
@@ -171,9 +189,6 @@ record CompareRun(
                         : (isPlain ? "no TLS; " : "mutual TLS; ") + info.settings(),
                 info.isSynced(),
                 info.synced(),
-                hasOnlyEvents()
-                        ? SyncCalls.UNSEEN
-                        : SyncCalls.perAppend(
-                                contender, Workload.noise(Workload.RECORD_BYTES), directory));
+                syncs);
     }
 }

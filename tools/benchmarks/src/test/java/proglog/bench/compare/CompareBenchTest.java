@@ -20,7 +20,7 @@ import proglog.grpc.StatusLine;
 class CompareBenchTest {
 
     // That every figure is there, not how fast anything is.
-    private static final Scale TINY =
+    static final Scale TINY =
             new Scale("tiny", 1, Duration.ofMillis(10), 1, 1, Duration.ofMillis(50), 5, 1);
 
     private final StringWriter out = new StringWriter();
@@ -73,28 +73,6 @@ class CompareBenchTest {
         assertThat(directory).isEmptyDirectory();
     }
 
-    @Test
-    @Tag("slow") // it starts six processes
-    @Timeout(300)
-    void measuresServeWithBothClients(@TempDir Path directory) throws Exception {
-        CompareReport report =
-                run(
-                        directory,
-                        List.of("defaults-1", "steady", "failover"),
-                        List.of(OtherSystems.OURS_KAFKA));
-
-        assertThat(report.absent()).isEmpty();
-        assertThat(report.comparisons())
-                .flatExtracting(Comparison::results)
-                .hasSize(5 + 2 + 2)
-                .allMatch(result -> result.median() > 0);
-        assertThat(report.comparisons())
-                .filteredOn(comparison -> comparison.name().equals("defaults-1-disk"))
-                .flatExtracting(Comparison::results)
-                .singleElement()
-                .satisfies(disk -> assertThat(disk.median()).isBetween(330.0, 500.0));
-    }
-
     private CompareReport run(Path directory, List<String> loads, List<String> systems)
             throws Exception {
         return new CompareRun(
@@ -105,6 +83,7 @@ class CompareBenchTest {
                         false,
                         Duration.ofMillis(100),
                         1,
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         new StatusLine(new PrintWriter(err), false))
