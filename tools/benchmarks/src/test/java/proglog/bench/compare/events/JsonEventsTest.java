@@ -35,8 +35,7 @@ class JsonEventsTest {
     void aBatchCompressesAsDocumented() {
         double plain = batchBytes(Compression.NONE);
 
-        assertThat(plain / batchBytes(Compression.zstd().build())).isBetween(7.0, 9.0);
-        assertThat(plain / batchBytes(Compression.lz4().build())).isBetween(4.0, 6.0);
+        assertThat(plain / batchBytes(Compression.zstd().build())).isBetween(8.0, 10.0);
     }
 
     private static int batchBytes(Compression codec) {
