@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import proglog.HostPort;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
@@ -180,12 +181,16 @@ public final class Engines {
     }
 
     /// Makes the files of `./proglog certs` in `folder`, unless it has them. Returns `folder`.
-    public static Path certificates(Path folder) throws IOException {
+    ///
+    /// @param hosts the DNS names of the nodes, besides `localhost`
+    public static Path certificates(Path folder, String... hosts) throws IOException {
         if (!Files.exists(folder.resolve(PEER + ".pem"))) {
             StringWriter said = new StringWriter();
             PrintWriter out = new PrintWriter(said, true);
             var command = CertsCommand.commandLine().setOut(out).setErr(out);
-            if (command.execute("--dir", folder.toString()) != 0) {
+            var names = Stream.of(hosts).map(host -> "--host=" + host);
+            var words = Stream.concat(Stream.of("--dir=" + folder), names);
+            if (command.execute(words.toArray(String[]::new)) != 0) {
                 throw new IOException(said.toString().strip());
             }
         }

@@ -6,7 +6,7 @@ import java.util.List;
 public final class Story extends AssertionError {
 
     /// @param broken the promise that was broken, in one sentence
-    /// @param steps what led to it, in order; a dozen at most
+    /// @param steps what led to it, in order; few enough to read at a glance
     /// @param advice what to look at in the code, as a question or a hint
     public Story(String broken, List<String> steps, String advice) {
         super(text(broken, steps, advice));

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
+import proglog.course.SourceOrder;
 
 /// What the checks of the resolver and the balancer share: a cluster that `a` leads, and channels
 /// that end with the check.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 abstract class ChannelChecks {
 
     private final List<WatchedChannel> channels = new ArrayList<>();

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
+import proglog.course.SourceOrder;
 
 /// What the checks of stages 9a to 9c share: the reader's client, and clusters that end with the
 /// check.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 abstract class ClientChecks {
 
     private final List<ScriptedCluster> clusters = new ArrayList<>();

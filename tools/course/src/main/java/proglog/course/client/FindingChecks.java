@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.OffsetOutOfRangeException;
 import proglog.course.client.ScriptedServer.State;
@@ -25,7 +24,6 @@ public abstract class FindingChecks extends ClientChecks {
     protected abstract Wiring server();
 
     @Test
-    @Order(1)
     void everyServerNamesTheServersAndTheLeader() throws IOException {
         ScriptedCluster cluster = cluster(server(), "b");
 
@@ -61,7 +59,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(2)
     void aLaggingFollowerFindsAnAcknowledgedRecord() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         cluster.server("b").become(State.LAGGING, "falls behind");
@@ -74,7 +71,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(3)
     void aReadPastTheEndTellsTheEnd() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         cluster.server("b").become(State.LAGGING, "falls behind");
@@ -98,7 +94,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(4)
     void aServerWithoutAMajorityReadsWhatItHasAndDeniesNothing() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         new DirectCalls(cluster).produce("a", 0, 0, "one");
@@ -133,7 +128,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(5)
     void theClientAppendsAtALeaderThatIsNoSeed() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
         String advice = "Call GetServers on a seed, then Produce at the leader's rpc_addr.";
@@ -155,7 +149,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(6)
     void theClientPassesOverADeadSeed() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
         cluster.kill("a");
@@ -168,7 +161,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(7)
     void theClientPassesOverASeedThatKnowsNoLeader() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         cluster.beginElection();
@@ -183,7 +175,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(8)
     void theClientRemembersTheLeader() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "b");
 
@@ -208,7 +199,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(9)
     void theClientSendsAnyBytes() throws Exception {
         List<ByteString> sent = new CopyOnWriteArrayList<>();
         ScriptedCluster cluster =
@@ -224,7 +214,6 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(10)
     void closingTheClientShutsItsChannelsDown() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "b");
 

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 
@@ -21,19 +20,16 @@ public abstract class FollowingChecks extends ClientChecks {
                     + " for it again.";
 
     @Test
-    @Order(1)
     void followsALeaderThatStepsDown() throws Exception {
         survives(AGAIN, cluster -> cluster.elect("c"), "a", "b", "c");
     }
 
     @Test
-    @Order(2)
     void followsALeaderThatDies() throws Exception {
         survives(AGAIN, FollowingChecks::replaceLeader, "a", "b", "c");
     }
 
     @Test
-    @Order(3)
     void waitsThroughAnElection() throws Exception {
         survives(
                 "For a while the servers name the dead leader, and then none. Keep trying until"
@@ -49,7 +45,6 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(4)
     void outlivesItsOnlySeed() throws Exception {
         survives(
                 "The only seed is dead. Remember every address that GetServers has told.",
@@ -63,7 +58,6 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(5)
     void leavesALeaderThatIsCutOff() throws Exception {
         survives(
                 "a still names itself, and every append there ends with ABORTED. After a failure,"
@@ -101,7 +95,6 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(6)
     void leavesAFrozenLeader() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         String advice =
@@ -127,7 +120,6 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(7)
     void givesUpWhenItsPatienceIsUsedUp() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         cluster.beginElection();
@@ -157,7 +149,6 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(8)
     void pausesBetweenAttempts() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         String advice = "Pause 10 to 100 ms after a failed call, and when no leader is known.";
@@ -189,7 +180,6 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(9)
     void doesNotRepeatWhatIsRefusedForGood() throws Exception {
         for (Status refusal :
                 List.of(Status.INVALID_ARGUMENT, Status.PERMISSION_DENIED, Status.UNKNOWN)) {

@@ -2,7 +2,6 @@ package proglog.course.client;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Stage 9e: appends go to the leader, and reads to the followers in turn.
@@ -15,7 +14,6 @@ public abstract class PickingChecks extends BalancerChecks {
             "Pick the followers in turn, with one counter for all pickers of the balancer.";
 
     @Test
-    @Order(1)
     void appendsGoToTheLeader() {
         cluster.elect("b");
         var early = channel.start("Produce");
@@ -31,7 +29,6 @@ public abstract class PickingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(2)
     void readsGoToTheFollowersInTurn() {
         report("a", "b", "c");
 
@@ -51,7 +48,6 @@ public abstract class PickingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(3)
     void anAppendWaitsForTheNextLeader() {
         String advice =
                 "Forget the leader if a result has none. An append then gets withNoResult(), and"
@@ -69,7 +65,6 @@ public abstract class PickingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(4)
     void keepsOneSubchannelForEachServer() {
         report("a", "b", "c");
         report("b", "a", "c");

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 
@@ -29,7 +28,6 @@ public abstract class RefreshingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(1)
     void noticesAnElectionThatBreaksNoConnection() {
         WatchedChannel channel = resolve(OFTEN);
 
@@ -45,7 +43,6 @@ public abstract class RefreshingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(2)
     void believesOnlyAMajority() {
         WatchedChannel channel = resolve(OFTEN);
 
@@ -65,7 +62,6 @@ public abstract class RefreshingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(3)
     void outlivesItsOnlySeedAndAnOutage() throws IOException {
         WatchedChannel channel = resolve(OFTEN);
 
@@ -81,7 +77,6 @@ public abstract class RefreshingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(4)
     void asksAtOnceWhenGrpcRefreshes() {
         WatchedChannel channel = resolve(WatchedClient.AMPLE);
 
@@ -101,7 +96,6 @@ public abstract class RefreshingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(5)
     void runsOneRoundAtATime() {
         WatchedChannel channel = resolve(WatchedClient.AMPLE);
         Stream.of("a", "b", "c")

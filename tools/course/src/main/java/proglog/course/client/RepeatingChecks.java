@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.ProducerSequence;
 import proglog.course.client.ScriptedRaft.Snapshot;
@@ -33,7 +32,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(1)
     void theClientNumbersItsAppendsAndNotItsAttempts() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
 
@@ -58,7 +56,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(2)
     void twoClientsAreTwoProducers() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
 
@@ -75,7 +72,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(2)
     void eachRunOfAProgramIsAnotherProducer() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
         String advice =
@@ -98,7 +94,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(3)
     void theClientNeverReusesTheSequenceOfAFailedAppend() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
         String advice = "A failed append may be stored. The next one needs a new sequence.";
@@ -116,7 +111,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(4)
     void aRepetitionGetsTheFirstAnswer() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
 
@@ -128,7 +122,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(5)
     void onlyTheSamePairIsARepetition() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         String pair = "An append is a repetition only if both producer and sequence are known.";
@@ -153,7 +146,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(6)
     void theNextLeaderRecognisesARepetition() throws Exception {
         ScriptedCluster cluster = cluster(server(), "a");
         cluster.server("a")
@@ -174,7 +166,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(7)
     void sequencesMayJumpAndArriveOutOfOrder() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         String advice = "A sequence that is not remembered is new, whether it is higher or lower.";
@@ -185,7 +176,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(8)
     void remembersAllAppendsThatMayBeInFlight() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         String advice =
@@ -199,7 +189,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(9)
     void remembersThroughARestart() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         String advice =
@@ -215,7 +204,6 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
-    @Order(10)
     void remembersThroughASnapshot() throws IOException {
         restores(1 << 20);
         restores(3);

@@ -1,7 +1,6 @@
 package proglog.course.client;
 
 import io.grpc.NameResolver;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 
@@ -17,7 +16,6 @@ public abstract class ResolvingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(1)
     void reportsEveryServerAndTheLeader() {
         WatchedChannel channel = resolve("b");
 
@@ -35,7 +33,6 @@ public abstract class ResolvingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(2)
     void passesOverADeadSeed() {
         cluster.kill("b");
 
@@ -43,7 +40,6 @@ public abstract class ResolvingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(3)
     void reportsTheServersDuringAnElection() {
         cluster.beginElection();
 
@@ -51,7 +47,6 @@ public abstract class ResolvingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(4)
     void reportsAnErrorIfNoSeedResponds() {
         cluster.kill("b");
         cluster.kill("c");
@@ -60,7 +55,6 @@ public abstract class ResolvingChecks extends ChannelChecks {
     }
 
     @Test
-    @Order(5)
     void doesNotBlockTheChannel() {
         cluster.server("b").become(State.FROZEN, "freezes");
 

@@ -5,7 +5,6 @@ import io.grpc.Status;
 import io.grpc.StatusOr;
 import java.io.IOException;
 import java.util.Optional;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 import proglog.v1.GetOffsetsResponse;
@@ -18,7 +17,6 @@ public abstract class RoutingChecks extends BalancerChecks {
                     + " the leader.";
 
     @Test
-    @Order(1)
     void readsAvoidDeadFollowers() {
         report("a", "b", "c");
         requireState(true);
@@ -43,7 +41,6 @@ public abstract class RoutingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(2)
     void aFollowerThatReturnsGetsReadsAgain() throws IOException {
         report("a", "b", "c");
 
@@ -62,7 +59,6 @@ public abstract class RoutingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(3)
     void aClientSeesItsOwnAppend() {
         report("a", "b", "c");
         cluster.server("b").become(State.LAGGING, "falls behind");
@@ -80,7 +76,6 @@ public abstract class RoutingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(4)
     void aDeadLeaderMakesTheResolverAskAgain() {
         report("a", "b", "c");
         int before = refreshes.get();
@@ -98,7 +93,6 @@ public abstract class RoutingChecks extends BalancerChecks {
     }
 
     @Test
-    @Order(5)
     void anErrorOfTheResolverFailsCallsOnlyWhileNoServerIsKnown() {
         cluster.step("the resolver reports an error");
         report(StatusOr.fromStatus(Status.UNAVAILABLE));

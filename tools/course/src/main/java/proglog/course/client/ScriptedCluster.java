@@ -22,19 +22,18 @@ import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
 import proglog.consensus.ClusterNode;
 import proglog.course.ClientConfig;
+import proglog.course.Steps;
 import proglog.course.Story;
 import proglog.course.client.ScriptedServer.State;
 
 /// The servers `a`, `b` and `c` in this process, on a Raft that does what a script says. It keeps
 /// the steps for a [Story]. For many threads.
-final class ScriptedCluster implements AutoCloseable {
+final class ScriptedCluster extends Steps implements AutoCloseable {
 
     static final List<ClusterNode> NODES =
             Stream.of("a", "b", "c")
                     .map(name -> new ClusterNode(name, name + ":8402", address(name)))
                     .toList();
-
-    private static final int STEPS_SHOWN = 12;
 
     private final String prefix = UUID.randomUUID() + "/"; // in-process names are global
     private final Wiring wiring;
@@ -42,7 +41,6 @@ final class ScriptedCluster implements AutoCloseable {
     private final Map<String, Server> listening = new LinkedHashMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final List<Bytes> commands = new ArrayList<>();
-    private final List<String> steps = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Map<Integer, Runnable> afterCalls = new LinkedHashMap<>();
     private long term;
@@ -204,37 +202,14 @@ final class ScriptedCluster implements AutoCloseable {
                 "Call withDeadlineAfter(config.timeout()) for every call, also GetServers.");
     }
 
-    synchronized void step(String step) {
-        steps.add(step);
-    }
-
-    synchronized List<String> steps() {
-        return List.copyOf(steps);
-    }
-
     synchronized void thrown(RuntimeException failure) {
         thrown = thrown == null ? failure : thrown;
     }
 
-    /// What has happened so far. The cause is what a server has thrown, or else `cause`.
-    synchronized Story story(String broken, String advice, @Nullable Throwable cause) {
-        List<String> shown = new ArrayList<>(steps);
-        if (shown.size() > STEPS_SHOWN) {
-            List<String> middle =
-                    shown.subList(STEPS_SHOWN / 2, shown.size() - STEPS_SHOWN / 2 + 1);
-            int leftOut = middle.size();
-            middle.clear();
-            middle.add("… and %s more steps".formatted(leftOut));
-        }
-        Story story = new Story(broken, shown, advice);
-        story.initCause(thrown == null ? cause : thrown);
-        return story;
-    }
-
-    void require(boolean holds, String broken, String advice) {
-        if (!holds) {
-            throw story(broken, advice, null);
-        }
+    /// The cause is what a server has thrown, or else `cause`.
+    @Override
+    public synchronized Story story(String broken, String advice, @Nullable Throwable cause) {
+        return super.story(broken, advice, thrown == null ? cause : thrown);
     }
 
     /// Fails unless the log of the server `name` is `expected`.

@@ -7,27 +7,23 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
 import java.nio.channels.Channels;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.CommandLog;
-import proglog.consensus.Consensus;
-import proglog.consensus.ConsensusStats;
 import proglog.consensus.Leadership;
 import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
+import proglog.course.StubRaft;
 
 /// Stands in for Raft on one server: a command is committed at once, and the script names the
 /// leader. For many threads; the cluster is the lock.
-final class ScriptedRaft implements Consensus<Long> {
+final class ScriptedRaft extends StubRaft {
 
     // Long enough for a server that does not wait for the barrier to answer too early.
     private static final long BARRIER_MILLIS = 50;
@@ -126,53 +122,5 @@ final class ScriptedRaft implements Consensus<Long> {
     @Override
     public Registration listen(Consumer<Leadership> listener) {
         return server.listen(listener);
-    }
-
-    @Override
-    public Registration watchNodes(Runnable listener) {
-        listener.run();
-        return () -> {};
-    }
-
-    @Override
-    public ClusterNode awaitLeader(Duration timeout) {
-        return leadership().leader().orElseThrow(() -> new LogUnavailableException("no leader"));
-    }
-
-    @Override
-    public CompletableFuture<Void> addVoter(ClusterNode node) {
-        throw notScripted();
-    }
-
-    @Override
-    public CompletableFuture<Void> removeVoter(String name) {
-        throw notScripted();
-    }
-
-    @Override
-    public CompletableFuture<Void> transferLeadership(String name) {
-        throw notScripted();
-    }
-
-    @Override
-    public CompletableFuture<Void> snapshot() {
-        throw notScripted();
-    }
-
-    @Override
-    public ConsensusStats stats() {
-        throw notScripted();
-    }
-
-    @Override
-    public Optional<CommandLog> commands() {
-        return Optional.empty();
-    }
-
-    @Override
-    public void close() {}
-
-    private static IllegalStateException notScripted() {
-        return new IllegalStateException("the checks of chapter 9 do not script this part of Raft");
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
+import proglog.course.ListLog;
 
 /// One server of a [ScriptedCluster], with the faults that a script gives it. It notes each call as
 /// a step of the story. For many threads.

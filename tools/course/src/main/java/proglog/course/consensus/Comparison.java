@@ -17,6 +17,7 @@ import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
 import proglog.consensus.EngineKind;
 import proglog.consensus.StateMachine;
+import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Story;
 

@@ -17,6 +17,7 @@ import proglog.Bytes;
 import proglog.consensus.Consensus;
 import proglog.consensus.EngineKind;
 import proglog.consensus.StateMachine;
+import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Workspace;
 import proglog.raft.Scenes;

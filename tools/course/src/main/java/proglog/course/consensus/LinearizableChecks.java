@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.LogUnavailableException;
 import proglog.consensus.EngineKind;
+import proglog.course.ListLog;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 8j: no read denies an acknowledged record. First on a Raft that follows a script, then on
 /// three nodes of Atomix's Raft.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class LinearizableChecks {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60); // for a busy machine
@@ -40,14 +40,10 @@ public abstract class LinearizableChecks {
     private final ScriptedRaft raft = new ScriptedRaft(_ -> completedFuture(0L));
     private ListLog local = new ListLog();
 
-    /// For subclasses.
-    protected LinearizableChecks() {}
-
     /// The reader's state machine and log.
     protected abstract Comparison classes();
 
     @Test
-    @Order(1)
     void seesWhatOtherNodesHaveAcknowledged() {
         requireFreshReads();
     }
@@ -63,7 +59,6 @@ public abstract class LinearizableChecks {
     }
 
     @Test
-    @Order(2)
     void answersOnlyWhatItKnowsWithoutAMajority() {
         requireRefusals();
     }
@@ -89,7 +84,6 @@ public abstract class LinearizableChecks {
     }
 
     @Test
-    @Order(3)
     void givesUpAfterItsTimeoutOrAnInterrupt() {
         Log log = log(Duration.ofMillis(50));
         barrier("takes 3 s; the timeout is 50 ms", LinearizableChecks::slow);
@@ -110,7 +104,6 @@ public abstract class LinearizableChecks {
     }
 
     @Test
-    @Order(4)
     void sharesNoBarrierThatBeganEarlier() throws InterruptedException {
         Log log = log(PATIENCE);
         var begun = new CompletableFuture<Void>();
@@ -136,7 +129,6 @@ public abstract class LinearizableChecks {
     }
 
     @Test
-    @Order(5)
     void outlivesThreeFaultsOnAtomix(@TempDir Path folder) throws IOException {
         requireFreshReads(); // starts no node for a log that fails without one
         requireRefusals();

@@ -7,17 +7,17 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.Bytes;
 import proglog.consensus.StateMachine;
+import proglog.course.ListLog;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 8h: the same commands give every node the same log, also after a restart or a snapshot.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class MachineChecks {
 
     private static final String COUNT =
@@ -35,9 +35,6 @@ public abstract class MachineChecks {
 
     private final List<String> steps = new ArrayList<>();
 
-    /// For subclasses.
-    protected MachineChecks() {}
-
     /// The reader's machine on `log`.
     protected abstract StateMachine<Long> machine(Log log);
 
@@ -45,7 +42,6 @@ public abstract class MachineChecks {
     protected abstract Bytes command(List<byte[]> values);
 
     @Test
-    @Order(1)
     void appendsTheValuesOfEachCommand() throws IOException {
         Node a = new Node("a");
 
@@ -57,7 +53,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(2)
     void carriesAnyBytes() throws IOException {
         String everyByte = new String(IntStream.range(0, 256).toArray(), 0, 256);
         String[] values = {"\u00ff", "", everyByte, "x".repeat(70_000), ""};
@@ -70,7 +65,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(3)
     void carriesManyValues() throws IOException {
         for (int count : List.of(200, 70_000)) {
             steps.clear();
@@ -86,7 +80,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(4)
     void stopsTheNodeWhenTheLogFails() {
         Node a = new Node("a");
         Bytes command = command(Values.of("red"));
@@ -104,7 +97,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(5)
     void appendsNothingTwiceAfterARestart() throws IOException {
         Node a = new Node("a", "red", "green", "blue");
 
@@ -117,7 +109,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(6)
     void completesABatchThatACrashHasCutShort() throws IOException {
         String advice = "A crash can leave a part of a batch in the log. Decide for each value.";
         Node a = new Node("a", "red");
@@ -135,7 +126,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(7)
     void goesOnFromTheSnapshotOfAnotherNode() throws IOException {
         Node a = new Node("a");
         Node b = new Node("b").restore(a);
@@ -148,7 +138,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(8)
     void takesOnlyWhatItLacksFromASnapshot() throws IOException {
         Node a = new Node("a");
         Node b = new Node("b");
@@ -163,7 +152,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(9)
     void restoresASnapshotThatIsOlderThanItsLog() throws IOException {
         Node a = new Node("a");
         a.apply(2, 0, COUNT, "red");
@@ -176,7 +164,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(10)
     void leavesOutOfASnapshotWhatIsNotAppliedYet() throws IOException {
         String advice =
                 "Raft applies the commands after the snapshot, so the snapshot must count only the"
@@ -191,7 +178,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(11)
     void restoresASnapshotIntoALogOfAnyLengthAfterARestart() throws IOException {
         Node a = new Node("a");
         a.apply(2, 0, COUNT, "red", "green");
@@ -203,7 +189,6 @@ public abstract class MachineChecks {
     }
 
     @Test
-    @Order(12)
     void failsARestoreWhenTheLogFails() throws IOException {
         Node a = new Node("a");
         a.apply(2, 0, COUNT, "red");

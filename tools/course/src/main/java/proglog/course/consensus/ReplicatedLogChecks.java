@@ -18,8 +18,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,23 +28,22 @@ import proglog.consensus.Consensus;
 import proglog.consensus.EngineKind;
 import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
+import proglog.course.ListLog;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
+import proglog.course.Steps;
 import proglog.course.Story;
 
 /// Stage 8i: an append goes through Raft, and says truly what has come of it. First on a Raft that
 /// follows a script, then on three real nodes.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-public abstract class ReplicatedLogChecks {
+@TestMethodOrder(SourceOrder.class)
+public abstract class ReplicatedLogChecks extends Steps {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60); // for a busy machine
     private static final long LOOK_MILLIS = 100;
     private static final int LOOKS_AT_A_LOCK = 20; // in a row, before a thread counts as stuck
 
-    private final List<String> steps = new ArrayList<>();
     private final ListLog local = new ListLog();
-
-    /// For subclasses.
-    protected ReplicatedLogChecks() {}
 
     /// The reader's machine on `log`.
     protected abstract StateMachine<Long> machine(Log log);
@@ -55,14 +52,13 @@ public abstract class ReplicatedLogChecks {
     protected abstract Log replicated(Consensus<Long> raft, Log local);
 
     @Test
-    @Order(1)
     void appendsABatchWithOneCommand() throws IOException {
         ScriptedRaft raft = applyingAtOnce();
         Log log = replicated(raft, local);
 
-        steps.add("append([red]) returns %s.".formatted(log.append(Values.of("red"))));
+        step("append([red]) returns %s.".formatted(log.append(Values.of("red"))));
         long second = log.append(Values.of("green", "blue"));
-        steps.add("append([green, blue]) returns %s.".formatted(second));
+        step("append([green, blue]) returns %s.".formatted(second));
 
         require(
                 raft.proposed().size() == 2,
@@ -79,13 +75,12 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(2)
     void returnsTheResultOfItsOwnCommand() throws IOException {
         var raft = new ScriptedRaft(_ -> completedFuture(41L));
 
         long first = replicated(raft, local).append(Values.of("red"));
 
-        steps.add("Commands of other clients come first, and the proposal completes with 41.");
+        step("Commands of other clients come first, and the proposal completes with 41.");
         require(
                 first == 41,
                 "append returns %s.".formatted(first),
@@ -93,10 +88,9 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(3)
     void readsTheLocalLog() throws IOException, InterruptedException {
         Log log = replicated(applyingAtOnce(), new ListLog("red", "green"));
-        steps.add("The local log has [red, green].");
+        step("The local log has [red, green].");
         String advice = "read, end and await ask the local log.";
 
         require(
@@ -113,14 +107,13 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(4)
     void proposesInTheCurrentTerm() throws IOException {
         ScriptedRaft raft = applyingAtOnce();
         Log log = replicated(raft, local);
         log.append(Values.of("red"));
         raft.enterTerm(5);
-        steps.add("The node leads term 1, and appends [red].");
-        steps.add("It is elected again, in term 5, and a client appends [green].");
+        step("The node leads term 1, and appends [red].");
+        step("It is elected again, in term 5, and a client appends [green].");
 
         require(
                 failureOf(log).isEmpty(),
@@ -129,11 +122,10 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(5)
     void saysThatNothingHasHappenedIfRaftSaysSo() {
         var refusal = new NotLeaderException("a", Optional.empty());
         Log log = replicated(new ScriptedRaft(_ -> failedFuture(refusal)), local);
-        steps.add("The proposal fails with a NotLeaderException, a LogUnavailableException.");
+        step("The proposal fails with a NotLeaderException, a LogUnavailableException.");
 
         Optional<Exception> failure = failureOf(log);
 
@@ -145,10 +137,9 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(5)
     void passesOnEveryRefusal() {
         var refusal = new LogUnavailableException("the disk is full");
-        steps.add("The proposal fails with a LogUnavailableException: the disk is full.");
+        step("The proposal fails with a LogUnavailableException: the disk is full.");
 
         var failure = failureOf(replicated(new ScriptedRaft(_ -> failedFuture(refusal)), local));
 
@@ -160,22 +151,20 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(6)
     void saysThatTheOutcomeIsUnknownAndDoesNotTryAgain() {
         for (var cause :
                 List.of(
                         new OutcomeUnknownException("no majority"),
                         new IllegalStateException("stopped"))) {
-            steps.add("A proposal fails with %s.".formatted(cause));
+            step("A proposal fails with %s.".formatted(cause));
             requireUnknownOutcome(new ScriptedRaft(_ -> failedFuture(cause)));
         }
     }
 
     @Test
-    @Order(6)
     void saysThatTheOutcomeIsUnknownAfterAnInterrupt() {
         Thread client = Thread.currentThread();
-        steps.add("The client's thread is interrupted while Raft waits for a majority.");
+        step("The client's thread is interrupted while Raft waits for a majority.");
         try {
             requireUnknownOutcome(
                     new ScriptedRaft(_ -> {
@@ -209,7 +198,6 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(7)
     void servesOtherThreadsWhileAnAppendWaits() throws Exception {
         var proposals = new Semaphore(0);
         var committed = new CompletableFuture<Long>();
@@ -222,10 +210,10 @@ public abstract class ReplicatedLogChecks {
                         local);
         try {
             for (String client : List.of("One client", "A second client")) {
-                steps.add(client + " appends, and Raft waits for a majority.");
+                step(client + " appends, and Raft waits for a majority.");
                 requireProgress(() -> log.append(Values.of("red")), Optional.of(proposals));
             }
-            steps.add("A third client reads.");
+            step("A third client reads.");
             requireProgress(() -> log.read(log.end()), Optional.empty());
         } finally {
             committed.complete(0L);
@@ -255,13 +243,12 @@ public abstract class ReplicatedLogChecks {
         }
         throw new Story(
                 "A client has to wait for the append of another.",
-                steps,
+                steps(),
                 "Hold no lock while you wait for Raft. Raft puts commands in order by itself, and"
                         + " stores those that come together with one sync.");
     }
 
     @Test
-    @Order(8)
     void closesRaftAndThenTheLocalLog() throws IOException {
         ScriptedRaft raft = applyingAtOnce();
         List<Boolean> wasLogClosed = new ArrayList<>();
@@ -276,13 +263,11 @@ public abstract class ReplicatedLogChecks {
     }
 
     @Test
-    @Order(9)
     void outlivesItsLeaderOnSofaJRaft(@TempDir Path folder) throws IOException {
         outlivesItsLeader(EngineKind.JRAFT, folder);
     }
 
     @Test
-    @Order(10)
     void outlivesItsLeaderOnYourRaft(@TempDir Path folder) throws IOException {
         outlivesItsLeader(EngineKind.COURSE, folder);
     }
@@ -296,7 +281,7 @@ public abstract class ReplicatedLogChecks {
                         home -> disks.computeIfAbsent(home, _ -> new ListLog()),
                         this::machine,
                         this::replicated);
-        try (var cluster = new LocalCluster(design, folder, steps::add)) {
+        try (var cluster = new LocalCluster(design, folder, this::step)) {
             cluster.startAll();
             int red = (int) cluster.append("red", "green");
             String leader = cluster.awaitLeader();
@@ -336,11 +321,5 @@ public abstract class ReplicatedLogChecks {
 
     private static String told(Optional<Exception> failure) {
         return failure.map(e -> "append throws " + e).orElse("append returns an offset.");
-    }
-
-    private void require(boolean holds, String otherwise, String advice) {
-        if (!holds) {
-            throw new Story(otherwise, steps, advice);
-        }
     }
 }

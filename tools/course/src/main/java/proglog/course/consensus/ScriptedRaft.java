@@ -1,6 +1,5 @@
 package proglog.course.consensus;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,17 +9,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import proglog.Bytes;
-import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.CommandLog;
-import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusStats;
 import proglog.consensus.Leadership;
 import proglog.consensus.NotLeaderException;
+import proglog.course.StubRaft;
 
 /// Stands in for Raft on a node that leads: a check says what comes of each proposal. For many
 /// threads.
-final class ScriptedRaft implements Consensus<Long> {
+final class ScriptedRaft extends StubRaft {
 
     private static final ClusterNode SELF = new ClusterNode("a", "127.0.0.1:1", "127.0.0.1:2");
 
@@ -76,19 +73,8 @@ final class ScriptedRaft implements Consensus<Long> {
     }
 
     @Override
-    public Registration watchNodes(Runnable listener) {
-        listener.run();
-        return () -> {};
-    }
-
-    @Override
     public CompletableFuture<Void> barrier() {
         return barriers.get();
-    }
-
-    @Override
-    public ClusterNode awaitLeader(Duration timeout) {
-        return SELF;
     }
 
     @Override
@@ -97,38 +83,8 @@ final class ScriptedRaft implements Consensus<Long> {
     }
 
     @Override
-    public CompletableFuture<Void> addVoter(ClusterNode node) {
-        return refused();
-    }
-
-    @Override
-    public CompletableFuture<Void> removeVoter(String name) {
-        return refused();
-    }
-
-    @Override
-    public CompletableFuture<Void> transferLeadership(String name) {
-        return refused();
-    }
-
-    @Override
-    public CompletableFuture<Void> snapshot() {
-        return refused();
-    }
-
-    private static CompletableFuture<Void> refused() {
-        return CompletableFuture.failedFuture(
-                new LogUnavailableException("the Raft of this check only takes proposals"));
-    }
-
-    @Override
     public ConsensusStats stats() {
         return new ConsensusStats(ConsensusStats.Role.LEADER, term, 0, 0, 0, 0, 0, Map.of());
-    }
-
-    @Override
-    public Optional<CommandLog> commands() {
-        return Optional.empty();
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.HostPort;
 import proglog.course.Engines;
@@ -36,7 +35,6 @@ public abstract class AtomixChecks extends SocketChecks {
     }
 
     @Test
-    @Order(1)
     void listensOnlyOnTheLoopbackAddress() throws IOException {
         InetSocketAddress address = start(node(NEVER), "a", 0, List.of(), "tag of a").address();
 
@@ -61,7 +59,6 @@ public abstract class AtomixChecks extends SocketChecks {
     }
 
     @Test
-    @Order(2)
     void dropsASilentMemberAfterTheFailureTimeout() throws IOException {
         int port = HostPort.parse(Engines.localNodes("c").getFirst().raftAddress()).port();
         var seed = new InetSocketAddress(HOST, port);
@@ -94,7 +91,6 @@ public abstract class AtomixChecks extends SocketChecks {
     }
 
     @Test
-    @Order(3)
     void aMemberLeavesAndReturns() throws IOException {
         GossipNode a = start(node(NEVER), "a", 0, List.of(), "");
         Map<String, String> alone = a.members();

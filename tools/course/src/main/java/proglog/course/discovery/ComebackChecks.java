@@ -2,7 +2,6 @@ package proglog.course.discovery;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -20,7 +19,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
                     + " now and then. And a higher incarnation must override a death.";
 
     @Test
-    @Order(1)
     void aMemberComesBackAfterALongPause() {
         withFiveMembers(run -> {
             run.pause("c");
@@ -33,7 +31,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(2)
     void aMemberRestartsAfterItsDeathWasNoticed() {
         withFiveMembers(run -> {
             for (int life = 2; life <= 3; life++) {
@@ -46,7 +43,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(3)
     void aMemberRestartsBeforeItsDeathIsNoticed() {
         withFiveMembers(run -> {
             for (String tag : List.of("second life", "third life")) {
@@ -58,7 +54,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(4)
     void aMemberRestartsAtAnotherAddress() {
         withFiveMembers(run -> {
             run.network.tell("c crashes, and gets another address");
@@ -71,7 +66,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(5)
     void theFirstNodeRestartsWithoutASeed() {
         withFiveMembers(run -> {
             run.kill("a");
@@ -82,7 +76,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(6)
     void bothSidesOfAPartitionFindEachOtherAgain() {
         withFiveMembers(run -> {
             run.kill("a"); // so that no seed can bring the two sides together
@@ -94,7 +87,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(7)
     void oldNewsDoesNotHarmAMemberThatCameBack() {
         withFiveMembers(run -> {
             for (int life = 2; life <= 4; life++) {
@@ -114,7 +106,6 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(8)
     @Tag("score")
     void countsThePacketsUntilAllHaveDroppedACrashedMember(TestReporter reporter) {
         List<Integer> counts = new ArrayList<>();

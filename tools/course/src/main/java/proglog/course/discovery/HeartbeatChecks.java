@@ -1,7 +1,6 @@
 package proglog.course.discovery;
 
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Stage 7a: nodes join through a seed and notice a death, in a network that loses nothing.
@@ -12,7 +11,6 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
                     + " and does each packet count as a sign of life?";
 
     @Test
-    @Order(1)
     void aNodeAloneListsItself() {
         inEachRun(run -> {
             run.start("a", "tag of a");
@@ -21,7 +19,6 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(2)
     void nodesLearnEachOthersTags() {
         inEachRun(run -> {
             run.start("a", "");
@@ -34,13 +31,11 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(3)
     void fiveNodesFindEachOtherThroughOneSeed() {
         withFiveMembers(run -> run.trustTheLiving(Scenario.PATIENCE, DROPS_THE_LIVING));
     }
 
     @Test
-    @Order(4)
     void allNodesMayHaveTheSameSeeds() {
         inEachRun(run -> {
             for (String name : List.of("a", "b", "c")) {
@@ -51,7 +46,6 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(5)
     void aSeedMayStartLate() {
         inEachRun(run -> {
             run.start("b", "tag of b", "a");
@@ -64,13 +58,11 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(6)
     void allDropACrashedMember() {
         withFiveMembers(run -> crash(run, "c"));
     }
 
     @Test
-    @Order(7)
     void theClusterOutlivesItsSeed() {
         withFiveMembers(run -> {
             crash(run, "a");
@@ -80,7 +72,6 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(8)
     void theLastNodeDropsAllOthers() {
         withFiveMembers(run -> {
             List.of("a", "b").forEach(run::kill);

@@ -1,7 +1,6 @@
 package proglog.course.discovery;
 
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.Story;
 
@@ -15,7 +14,6 @@ public abstract class ProbeChecks extends SimulatedChecks {
     private static final int LARGE = 20;
 
     @Test
-    @Order(1)
     void aSlowLinkIsNoDeath() {
         withFiveMembers(run -> {
             run.slow("b", "c");
@@ -24,7 +22,6 @@ public abstract class ProbeChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(2)
     void aCutLinkIsNoDeath() {
         withFiveMembers(run -> {
             run.cut(List.of("b"), List.of("c"));
@@ -33,7 +30,6 @@ public abstract class ProbeChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(3)
     void aLinkThatIsCutInOneDirectionIsNoDeath() {
         withFiveMembers(run -> {
             run.network.tell("packets from d to a are lost from now on; those from a to d arrive");
@@ -43,7 +39,6 @@ public abstract class ProbeChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(4)
     void aNodeSendsNoMoreInALargeCluster() {
         long small = packetsOfANode(SMALL);
         long large = packetsOfANode(LARGE);
@@ -57,7 +52,6 @@ public abstract class ProbeChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(5)
     void newsOfADeathReachesALargeCluster() {
         Scenario run = new Scenario(protocol(), 1);
         run.form(LARGE);
@@ -71,7 +65,6 @@ public abstract class ProbeChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(6)
     void aRunRepeatsExactly() {
         if (!eventsOfARun().equals(eventsOfARun())) {
             throw new Story(

@@ -1,7 +1,6 @@
 package proglog.course.discovery;
 
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Stage 7c: a silent member is suspected first, and a living one refutes that.
@@ -15,13 +14,11 @@ public abstract class SuspicionChecks extends SimulatedChecks {
                     + " timer everywhere?";
 
     @Test
-    @Order(1)
     void aShortPauseIsNoDeath() {
         withFiveMembers(run -> pauseBriefly(run, REFUTE));
     }
 
     @Test
-    @Order(2)
     void aCrashedMemberIsSuspectedBeforeItIsDropped() {
         withFiveMembers(run -> {
             run.kill("c");
@@ -47,7 +44,6 @@ public abstract class SuspicionChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(3)
     void aMemberRefutesEachNewSuspicion() {
         Scenario run = new Scenario(protocol(), 1);
         run.form(5);
@@ -57,7 +53,6 @@ public abstract class SuspicionChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(4)
     void lostAndRepeatedPacketsAreNoDeath() {
         withFiveMembers(run -> {
             run.network.tell("from now on one packet in ten is lost, and one in ten comes twice");
@@ -70,7 +65,6 @@ public abstract class SuspicionChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(5)
     void aSuspicionOutlivesTheNodesThatHadItFirst() {
         String advice = "A node that only hears of a suspicion starts a timer, too.";
         withFiveMembers(run -> {
@@ -86,7 +80,6 @@ public abstract class SuspicionChecks extends SimulatedChecks {
     }
 
     @Test
-    @Order(6)
     void veryLatePacketsChangeNothing() {
         withFiveMembers(run -> {
             pauseBriefly(run, REFUTE);

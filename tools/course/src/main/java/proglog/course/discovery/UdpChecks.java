@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.GossipNode;
 
@@ -24,7 +23,6 @@ public abstract class UdpChecks extends SocketChecks {
     protected abstract GossipNode.Factory node();
 
     @Test
-    @Order(1)
     void listensOnTheLoopbackAddress() throws IOException {
         InetSocketAddress address = start("a", "tag of a").address();
 
@@ -37,7 +35,6 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
-    @Order(2)
     void refusesAPortThatIsTaken() throws IOException {
         try (DatagramSocket other = new DatagramSocket(0, HOST)) {
             try {
@@ -52,7 +49,6 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
-    @Order(3)
     void twoNodesFindEachOther() throws IOException {
         GossipNode a = start("a", "tag of a");
         awaitAgreement(TO_JOIN, "A node is a member itself.");
@@ -71,7 +67,6 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
-    @Order(4)
     void receivesLargePackets() throws IOException {
         start("b", "b".repeat(3_000), start("a", "a".repeat(3_000)));
 
@@ -82,7 +77,6 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
-    @Order(5)
     void ignoresBytesThatAreNoMessage() throws IOException {
         GossipNode a = start("a", "tag of a");
         try (DatagramSocket stranger = new DatagramSocket(0, HOST)) {
@@ -98,7 +92,6 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
-    @Order(6)
     void dropsAClosedNode() throws IOException {
         GossipNode a = start("a", "tag of a");
         start("b", "tag of b", a);
@@ -115,7 +108,6 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
-    @Order(7)
     void ticksWhileDatagramsKeepComing() throws IOException {
         DatagramSocket stranger = new DatagramSocket(0, HOST);
         try (stranger) {

@@ -11,11 +11,10 @@ import static proglog.v1.LogGrpc.getProduceMethod;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.ProducerSequence;
+import proglog.course.SourceOrder;
 import proglog.v1.ConsumeResponse;
 import proglog.v1.GetOffsetsRequest;
 import proglog.v1.GetOffsetsResponse;
@@ -23,14 +22,13 @@ import proglog.v1.ProduceRequest;
 import proglog.v1.Record;
 
 /// Stage 4b: calls with one request and one response.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class CallChecks extends ServiceChecks {
 
     private static final String OFFSET_AND_COUNT =
             "Answer with the offset that the append returned, and with the number of values.";
 
     @Test
-    @Order(1)
     void producesARecord() throws Exception {
         try (Scene scene = start()) {
             scene.call(getProduceMethod(), produceRecord("a"))
@@ -45,7 +43,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(2)
     void producesValuesWithOneAppend() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a");
@@ -65,7 +62,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(3)
     void consumesARecord() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a", "b", "");
@@ -79,7 +75,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(4)
     void keepsBytesThatAreNoText() throws Exception {
         Record record = Record.newBuilder().setValue(ByteString.fromHex("00fffe80")).build();
         String advice =
@@ -94,7 +89,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(5)
     void tellsTheOffsets() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a", "b", "c");
@@ -108,7 +102,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(6)
     void refusesAnOffsetWithoutARecord() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a");
@@ -127,7 +120,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(7)
     void refusesARequestWithBothOrNeither() throws Exception {
         String advice =
                 "A request holds either a record or values. Refuse any other before you append.";
@@ -148,7 +140,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(8)
     void translatesEachFailureOfTheLog() throws Exception {
         for (Failure failure : Failure.all()) {
             try (Scene scene = start()) {
@@ -163,7 +154,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(9)
     void appendsThroughTheMethodThatAClusterOverrides() throws Exception {
         try (Scene scene = start()) {
             scene.call(getProduceMethod(), numbered(3)).expect(produced(0, 1), OFFSET_AND_COUNT);
@@ -181,7 +171,6 @@ public abstract class CallChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(10)
     void answersWithTheOffsetThatTheAppendReturned() throws Exception {
         try (Scene scene = startWithARival()) {
             scene.call(getProduceMethod(), produceRecord("a")).expect(produced(1, 1), NOT_THE_END);

@@ -13,14 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 
 /// Stage 4d: a consumer that is slow, or gone, costs the server little.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class FlowChecks {
 
     private static final int MOST_READS = 1_000;
@@ -36,7 +35,6 @@ public abstract class FlowChecks {
     protected abstract BindableService service(Log log);
 
     @Test
-    @Order(1)
     void readsLittleForAConsumerThatStopsReading() throws Exception {
         for (int batchBytes : new int[] {0, 100}) {
             try (Scene scene = Scene.start(this::service)) {
@@ -60,7 +58,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(2)
     void goesOnWhenTheConsumerDoes() throws Exception {
         try (Scene scene = Scene.start(this::service)) {
             SlowConsumer.fill(scene);
@@ -82,7 +79,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(3)
     void doesNotPollTheConsumer() throws Exception {
         try (Scene scene = Scene.start(this::service)) {
             SlowConsumer.fill(scene);
@@ -99,7 +95,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(4)
     void servesOtherClientsMeanwhile() throws Exception {
         String advice =
                 "A slow consumer delays another client. Give each stream its own thread and its own"
@@ -118,7 +113,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(5)
     void endsTheThreadOfASlowConsumerThatLeaves() throws Exception {
         try (Scene scene = Scene.start(this::service)) {
             SlowConsumer.fill(scene);
@@ -137,7 +131,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(6)
     void endsTheThreadOfAWaitingConsumerThatLeaves() throws Exception {
         try (Scene scene = Scene.start(this::service)) {
             scene.fill("a");
@@ -158,7 +151,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(7)
     void interruptsNoThreadThatReadsTheLog() throws Exception {
         try (Scene scene = Scene.start(this::service)) {
             scene.fill("a");
@@ -184,7 +176,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(8)
     void readsLittleForAConsumerThatStopsAtTheEndOfTheLog() throws Exception {
         try (Scene scene = Scene.start(this::service)) {
             scene.fill("a");
@@ -198,7 +189,6 @@ public abstract class FlowChecks {
     }
 
     @Test
-    @Order(9)
     void keepsSlowConsumersApart() throws Exception {
         String advice =
                 "Give each stream its own lock, its own offset and its own note of a cancellation.";

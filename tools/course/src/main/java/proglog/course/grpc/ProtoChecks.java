@@ -9,16 +9,15 @@ import io.grpc.protobuf.ProtoServiceDescriptorSupplier;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 import proglog.v1.LogGrpc;
 
 /// Stage 4a: the reader's proto agrees with Proglog's own.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class ProtoChecks {
 
     private static final ServiceDescriptor OURS = describe(LogGrpc.getServiceDescriptor());
@@ -42,7 +41,6 @@ public abstract class ProtoChecks {
     protected abstract BindableService service(Log log);
 
     @Test
-    @Order(1)
     void hasTheNameThatClientsCall() {
         String name = theirs().getFullName();
 
@@ -57,7 +55,6 @@ public abstract class ProtoChecks {
     }
 
     @Test
-    @Order(2)
     void hasEveryMethod() {
         for (MethodDescriptor ours : OURS.getMethods()) {
             MethodDescriptor found = theirs().findMethodByName(ours.getName());
@@ -71,7 +68,6 @@ public abstract class ProtoChecks {
     }
 
     @Test
-    @Order(3)
     void hasEveryField() {
         for (String row : MESSAGES) {
             List<String> names = List.of(row.split(" "));

@@ -9,14 +9,14 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import proglog.Deadline;
 import proglog.course.Log;
+import proglog.course.Steps;
 import proglog.course.Story;
 
 /// The reader's service on a [WatchedLog], a channel to it, and the steps of the story so far. For
@@ -24,7 +24,7 @@ import proglog.course.Story;
 ///
 /// The transport is gRPC's in-process one. It has no buffer: a stream is ready exactly while the
 /// client has asked for a response, so flow control does not depend on the sizes of windows.
-final class Scene implements AutoCloseable {
+final class Scene extends Steps implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofSeconds(5);
 
@@ -33,7 +33,6 @@ final class Scene implements AutoCloseable {
     final String servicePackage;
     private final Server server;
     private final ManagedChannel channel;
-    private final List<String> steps = new ArrayList<>();
 
     private Scene(
             WatchedLog log,
@@ -74,10 +73,6 @@ final class Scene implements AutoCloseable {
         return open(method).askForAll().send(request).finish();
     }
 
-    void step(String step) {
-        steps.add(step);
-    }
-
     /// Adds records to the log, as another producer would.
     void fill(String... values) {
         log.add(values);
@@ -93,14 +88,7 @@ final class Scene implements AutoCloseable {
 
     /// Waits until `condition` holds; false if `limit` passes first.
     boolean within(Duration limit, BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > limit.toNanos()) {
-                return false;
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
-        return true;
+        return Deadline.after(limit).poll(Duration.ofMillis(1), condition);
     }
 
     /// An exception that left the service or ended one of its threads.
@@ -110,14 +98,8 @@ final class Scene implements AutoCloseable {
 
     Story story(String broken, String advice) {
         thrown().ifPresent(failure -> step("the service threw " + failure));
-        Story story =
-                new Story(
-                        broken,
-                        steps.subList(Math.max(0, steps.size() - 12), steps.size()),
-                        advice);
-        thrown().or(() -> watch.causes.stream().reduce((_, last) -> last))
-                .ifPresent(story::initCause);
-        return story;
+        var cause = thrown().or(() -> watch.causes.stream().reduce((_, last) -> last));
+        return story(broken, advice, cause.orElse(null));
     }
 
     @Override

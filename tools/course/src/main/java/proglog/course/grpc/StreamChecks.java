@@ -13,18 +13,17 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.ProducerSequence;
+import proglog.course.SourceOrder;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.ConsumeResponse;
 import proglog.v1.ProduceRequest;
 import proglog.v1.RecordBatch;
 
 /// Stage 4c: a stream of requests, and a stream of records.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class StreamChecks extends ServiceChecks {
 
     private static final String IN_ORDER =
@@ -35,7 +34,6 @@ public abstract class StreamChecks extends ServiceChecks {
             "At the end of the log, wait in log.await, and wait again when it returns false.";
 
     @Test
-    @Order(1)
     void answersEachRequestWhileTheStreamIsOpen() throws Exception {
         try (Scene scene = start()) {
             var producer = scene.open(getProduceStreamMethod()).askForAll();
@@ -50,7 +48,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(2)
     void keepsTheOrderOfRequestsInFlight() throws Exception {
         try (Scene scene = start()) {
             var producer = scene.open(getProduceStreamMethod()).askForAll();
@@ -70,7 +67,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(3)
     void endsAProduceStreamWithTheStatusOfAFailure() throws Exception {
         for (Failure failure : Failure.all()) {
             try (Scene scene = start()) {
@@ -85,7 +81,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(4)
     void appendsNothingAfterARequestThatFailed() throws Exception {
         for (Failure failure : Failure.all()) {
             try (Scene scene = start()) {
@@ -121,7 +116,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(5)
     void appendsThroughTheMethodThatAClusterOverrides() throws Exception {
         try (Scene scene = start()) {
             var producer = scene.open(getProduceStreamMethod()).askForAll();
@@ -134,7 +128,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(6)
     void streamsTheRecordsFromAnOffsetOn() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a", "b", "c");
@@ -146,7 +139,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(7)
     void sendsBatchesToAConsumerThatAsksForThem() throws Exception {
         String advice =
                 "If max_batch_bytes is not 0, fill the field batches, not record, and set each"
@@ -179,7 +171,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(8)
     void waitsAtTheEndForNewRecords() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a");
@@ -198,7 +189,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(9)
     void goesOnWaitingWhenTheLogStaysQuiet() throws Exception {
         try (Scene scene = start()) {
             var consumer = scene.call(getConsumeStreamMethod(), consume(0));
@@ -214,7 +204,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(10)
     void endsAConsumeStreamWithTheStatusOfAFailure() throws Exception {
         for (Failure failure : Failure.all()) {
             try (Scene scene = start()) {
@@ -228,7 +217,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(11)
     void storesEachRequestWithOneAppend() throws Exception {
         try (Scene scene = startWithARival()) {
             scene.open(getProduceStreamMethod())
@@ -242,7 +230,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(12)
     void streamsBytesThatAreNoText() throws Exception {
         String advice =
                 "A value is bytes: use toByteArray and ByteString.copyFrom, never a String.";
@@ -271,7 +258,6 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    @Order(13)
     void waitsForAnOffsetFarBeyondTheEnd() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a");

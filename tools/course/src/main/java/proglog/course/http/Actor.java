@@ -7,28 +7,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import proglog.Deadline;
 import proglog.course.Story;
 
 /// A thread that calls the reader's code while a check watches it. Closing interrupts it.
-final class Actor<T> implements AutoCloseable {
+record Actor<T>(FutureTask<T> task, Thread thread) implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
-
-    private final FutureTask<T> task;
-    private final Thread thread;
-
-    private Actor(FutureTask<T> task, Thread thread) {
-        this.task = task;
-        this.thread = thread;
-    }
 
     static <T> Actor<T> start(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         return new Actor<>(task, Thread.ofPlatform().daemon().start(task));
-    }
-
-    Thread thread() {
-        return thread;
     }
 
     boolean isDone() {
@@ -36,15 +25,9 @@ final class Actor<T> implements AutoCloseable {
     }
 
     /// Waits until the thread has ended or is blocked; false if it still runs after `limit`.
-    boolean settles(Duration limit) throws InterruptedException {
-        long start = System.nanoTime();
-        while (thread.getState() == Thread.State.RUNNABLE) {
-            if (System.nanoTime() - start > limit.toNanos()) {
-                return false;
-            }
-            thread.join(1);
-        }
-        return true;
+    boolean settles(Duration limit) {
+        return Deadline.after(limit)
+                .poll(Duration.ofMillis(1), () -> thread.getState() != Thread.State.RUNNABLE);
     }
 
     /// The result, or the exception of the work. Fails with the story if the thread hangs.

@@ -6,14 +6,13 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 
 /// Stage 1c: a handler serves a log over HTTP.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class HttpChecks {
 
     private static final String HELLO = "{\"record\":{\"value\":\"aGVsbG8=\"}}";
@@ -25,7 +24,6 @@ public abstract class HttpChecks {
     protected abstract HttpHandler handler(Log log);
 
     @Test
-    @Order(1)
     void appendsTheValueOfAPost() throws Exception {
         Log log = newLog();
         try (Curl curl = Curl.serve(handler(log))) {
@@ -43,7 +41,6 @@ public abstract class HttpChecks {
     }
 
     @Test
-    @Order(2)
     void readsARecordInThreeWays() throws Exception {
         Log log = newLog();
         log.append(Values.of("0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "hello"));
@@ -57,7 +54,6 @@ public abstract class HttpChecks {
     }
 
     @Test
-    @Order(3)
     void keepsAnyBytes() throws Exception {
         // Nothing, bytes that are no text, and more than one read of the socket brings.
         List<String> values = List.of("", "AP/+gA==", "QUJD".repeat(50_000));
@@ -76,7 +72,6 @@ public abstract class HttpChecks {
     }
 
     @Test
-    @Order(4)
     void answers404WhenThereIsNothing() throws Exception {
         try (Curl curl = Curl.serve(handler(newLog()))) {
             curl.call("GET", "/records/0", "").expectError(404, "The log has no such record.");
@@ -95,7 +90,6 @@ public abstract class HttpChecks {
     }
 
     @Test
-    @Order(5)
     void answers400ToABadRequest() throws Exception {
         Log log = newLog();
         try (Curl curl = Curl.serve(handler(log))) {
@@ -121,7 +115,6 @@ public abstract class HttpChecks {
     }
 
     @Test
-    @Order(6)
     void answers500WhenTheLogFails() throws Exception {
         String advice = "The log threw an IOException. That is not the client's mistake.";
 
@@ -132,7 +125,6 @@ public abstract class HttpChecks {
     }
 
     @Test
-    @Order(7)
     void answersWithTheOffsetThatTheAppendReturned() throws Exception {
         String record = "{\"record\":{\"value\":\"aGVsbG8=\",\"offset\":5000000000}}";
 

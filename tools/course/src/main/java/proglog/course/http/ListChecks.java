@@ -5,15 +5,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 1a: one thread appends and reads.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class ListChecks {
 
     private final List<String> steps = new ArrayList<>();
@@ -22,7 +21,6 @@ public abstract class ListChecks {
     protected abstract Log newLog();
 
     @Test
-    @Order(1)
     void readsWhatWasAppended() throws IOException {
         Log log = newLog();
         expectEnd(log, 0);
@@ -35,7 +33,6 @@ public abstract class ListChecks {
     }
 
     @Test
-    @Order(2)
     void givesABatchConsecutiveOffsets() throws IOException {
         Log log = newLog();
         append(log, 0, "a", "b", "c");
@@ -46,7 +43,6 @@ public abstract class ListChecks {
     }
 
     @Test
-    @Order(3)
     void hasNothingAtOtherOffsets() throws IOException {
         Log log = newLog();
         append(log, 0, "a");
@@ -70,7 +66,6 @@ public abstract class ListChecks {
     }
 
     @Test
-    @Order(4)
     void keepsARecordWhenItsWriterChangesTheArray() throws IOException {
         Log log = newLog();
         List<byte[]> batch = Values.of("b", "c");
@@ -88,7 +83,6 @@ public abstract class ListChecks {
     }
 
     @Test
-    @Order(5)
     void keepsARecordWhenAReaderChangesTheArray() throws IOException {
         Log log = newLog();
         append(log, 0, "a");
@@ -99,7 +93,6 @@ public abstract class ListChecks {
     }
 
     @Test
-    @Order(6)
     void sharesNoRecordsWithAnotherLog() throws IOException {
         append(newLog(), 0, "a");
 
@@ -108,7 +101,6 @@ public abstract class ListChecks {
     }
 
     @Test
-    @Order(7)
     void keepsManyValuesOfAnyBytes() throws IOException {
         Log log = newLog();
         Random random = new Random(1);

@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 1b: many threads share a log.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class LockChecks {
 
     private static final String ONE_STEP =
@@ -32,7 +31,6 @@ public abstract class LockChecks {
     private record Results<T>(long first, T other) {}
 
     @Test
-    @Order(1)
     void keepsTwoAppendsApart() throws Exception {
         Log log = newLog();
 
@@ -55,7 +53,6 @@ public abstract class LockChecks {
     }
 
     @Test
-    @Order(2)
     void countsABatchWholeOrNotAtAll() throws Exception {
         Log log = newLog();
 
@@ -65,7 +62,6 @@ public abstract class LockChecks {
     }
 
     @Test
-    @Order(3)
     void showsABatchWholeOrNotAtAll() throws Exception {
         Log log = newLog();
         Callable<List<String>> reads = () -> List.of(Values.read(log, 0), Values.read(log, 1));
@@ -78,7 +74,6 @@ public abstract class LockChecks {
     }
 
     @Test
-    @Order(4)
     void losesNoRecordOfEightThreads() throws Exception {
         Race race = Race.run(newLog(), 8);
 
@@ -93,7 +88,6 @@ public abstract class LockChecks {
 
     // A log that copies a batch before it takes the lock is not paused while it adds the values.
     @Test
-    @Order(5)
     void keepsTheBatchesOfManyThreadsWhole() throws Exception {
         raceWithBatches(newLog(), 100);
     }

@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 1d: a reader waits at the end of the log.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class WaitChecks {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -38,7 +37,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(1)
     void returnsAtOnceForARecordThatIsThere() throws Exception {
         Log log = newLog();
         append(log);
@@ -52,7 +50,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(2)
     void returnsFalseWhenTheTimeIsUp() throws Exception {
         Log log = newLog();
 
@@ -69,7 +66,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(3)
     void wakesEveryReader() throws Exception {
         Log log = newLog();
         List<Actor<Boolean>> readers = List.of(waiting(log, 0), waiting(log, 0), waiting(log, 0));
@@ -85,7 +81,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(4)
     void goesOnWaitingForALaterOffset() throws Exception {
         Log log = newLog();
         Actor<Boolean> reader = waiting(log, 1);
@@ -101,7 +96,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(5)
     void keepsItsTimeoutWhileOtherRecordsArrive() throws Exception {
         Log log = newLog();
         Duration timeout = Duration.ofMillis(200);
@@ -122,7 +116,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(6)
     void endsTheWaitOfAnInterruptedThread() throws Exception {
         Actor<Boolean> reader = waiting(newLog(), 0);
         String advice =
@@ -140,7 +133,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(7)
     void sleepsWhileNothingHappens() throws Exception {
         Actor<Boolean> reader = waiting(newLog(), 0);
         long before = waits(reader);
@@ -155,7 +147,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(8)
     void isWokenByTheAppendAndNotByATimer() throws Exception {
         Log log = newLog();
         steps.add(
@@ -179,7 +170,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(9)
     void missesNoAppendThatComesAsItBeginsToWait() throws Exception {
         Log log = newLog();
         try (PausingBatch batch = new PausingBatch()) {
@@ -209,7 +199,6 @@ public abstract class WaitChecks {
     }
 
     @Test
-    @Order(10)
     void wakesTheReadersOfAWholeBatch() throws Exception {
         Log log = newLog();
         List<Actor<Boolean>> readers = List.of(waiting(log, 2), waiting(log, 0), waiting(log, 1));

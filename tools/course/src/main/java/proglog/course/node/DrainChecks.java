@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
@@ -41,7 +40,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(1)
     void aStoppingLeaderHandsOver(@TempDir Path folder) throws Exception {
         WatchedNode a = leaderOfThree(folder);
         a.raft().beforeChange =
@@ -61,7 +59,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(2)
     void passesOverASuccessorThatIsDown(@TempDir Path folder) throws Exception {
         WatchedNode a = leaderOfThree(folder);
         a.raft().beforeChange =
@@ -81,7 +78,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(3)
     void stopsAlsoWithoutASuccessor(@TempDir Path folder) throws Exception {
         WatchedNode a = leaderOfThree(folder);
         cluster.silence("b", Integer.MAX_VALUE);
@@ -93,7 +89,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(4)
     void aStoppingFollowerHandsNothingOver(@TempDir Path folder) throws Exception {
         WatchedNode a = leaderOfThree(folder);
         cluster.elect("b");
@@ -107,7 +102,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(5)
     void answersTheCallsThatItHasAccepted(@TempDir Path folder) throws Exception {
         WatchedNode a = next(folder);
         a.allow(Duration.ofHours(1));
@@ -136,7 +130,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(6)
     void aConsumerDoesNotHoldItUp(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
         a.produce(1, "one", "Is stage 10a green?");
@@ -155,7 +148,6 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
-    @Order(6)
     void cancelsACallThatOutlastsTheGrace(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
         CompletableFuture<Void> commit = a.raft().holdProposals();

@@ -6,21 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
 import proglog.consensus.ClusterNode;
-import proglog.course.Story;
+import proglog.course.Steps;
 
 /// What the [FakeRaft]s of a check agree on: the voters, the leader and the commands. It keeps the
-/// steps for a [Story]. For many threads; it is their lock, too.
-final class FakeCluster {
-
-    private static final int STEPS_SHOWN = 12;
+/// steps for a story. For many threads; it is their lock, too.
+final class FakeCluster extends Steps {
 
     private final Map<String, ClusterNode> voters = new HashMap<>();
     private final Map<String, Integer> refusals = new HashMap<>();
     private final List<Bytes> commands = new ArrayList<>();
-    private final List<String> steps = new ArrayList<>();
     private String leader = "";
     private long term;
 
@@ -68,25 +64,8 @@ final class FakeCluster {
         return refusals.merge(name, -1, Integer::sum) < 0;
     }
 
-    synchronized void step(String step) {
-        steps.add(step);
-    }
-
     /// How many steps so far contain `words`.
     synchronized long count(String words) {
-        return steps.stream().filter(step -> step.contains(words)).count();
-    }
-
-    synchronized Story story(String broken, String advice, @Nullable Throwable cause) {
-        int from = Math.max(0, steps.size() - STEPS_SHOWN);
-        Story story = new Story(broken, steps.subList(from, steps.size()), advice);
-        story.initCause(cause);
-        return story;
-    }
-
-    void require(boolean holds, String broken, String advice) {
-        if (!holds) {
-            throw story(broken, advice, null);
-        }
+        return steps().stream().filter(step -> step.contains(words)).count();
     }
 }

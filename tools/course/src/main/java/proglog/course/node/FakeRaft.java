@@ -13,16 +13,14 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.CommandLog;
-import proglog.consensus.Consensus;
-import proglog.consensus.ConsensusStats;
 import proglog.consensus.Leadership;
 import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
+import proglog.course.StubRaft;
 
 /// Stands in for Raft on one node, and notes what the node asks of it. For many threads; the
 /// cluster is the lock.
-final class FakeRaft implements Consensus<Long> {
+final class FakeRaft extends StubRaft {
 
     // Long enough for a node that does not wait for a change to go on too early.
     private static final long CHANGE_MILLIS = 30;
@@ -183,17 +181,6 @@ final class FakeRaft implements Consensus<Long> {
     }
 
     @Override
-    public Registration watchNodes(Runnable listener) {
-        listener.run();
-        return () -> {};
-    }
-
-    @Override
-    public ClusterNode awaitLeader(Duration timeout) {
-        return cluster.leader().orElseThrow(() -> new LogUnavailableException("no leader yet"));
-    }
-
-    @Override
     public CompletableFuture<String> failure() {
         return failure;
     }
@@ -201,16 +188,6 @@ final class FakeRaft implements Consensus<Long> {
     @Override
     public CompletableFuture<Void> snapshot() {
         return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public ConsensusStats stats() {
-        throw new IllegalStateException("the checks of chapter 10 have no figures of Raft");
-    }
-
-    @Override
-    public Optional<CommandLog> commands() {
-        return Optional.empty();
     }
 
     /// Whether the node asks for the leadership within `time`.

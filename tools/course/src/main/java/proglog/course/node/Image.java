@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,8 +16,8 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.zip.ZipEntry;
+import proglog.course.Engines;
 import proglog.course.Workspace;
-import proglog.security.CertsCommand;
 
 /// Builds the image of the reader's node from the reader's `Dockerfile`, with the command `docker`.
 public final class Image {
@@ -132,13 +130,7 @@ public final class Image {
 
     /// Makes the files of `./proglog certs` in `folder`, for nodes with these DNS names.
     public static Path certificates(Path folder, List<String> hosts) throws IOException {
-        List<String> words = new ArrayList<>(List.of("--dir", folder.toString()));
-        hosts.forEach(host -> words.add("--host=" + host));
-        var command = CertsCommand.commandLine().setOut(new PrintWriter(Writer.nullWriter()));
-        if (command.execute(words.toArray(String[]::new)) != 0) {
-            throw new IOException("no certificates could be made in " + folder);
-        }
-        return folder;
+        return Engines.certificates(folder, hosts.toArray(String[]::new));
     }
 
     /// Runs a command, and returns what it has printed.

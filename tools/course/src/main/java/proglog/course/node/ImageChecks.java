@@ -18,12 +18,13 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.Transferable;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
+import proglog.course.Steps;
 
 /// Stage 10f: the reader's image keeps its log on a volume, is not root, and drains on SIGTERM.
 @Tag("external")
 public abstract class ImageChecks {
 
-    private final FakeCluster story = new FakeCluster();
+    private final Steps story = new Steps();
 
     /// The main class of the image.
     protected abstract Class<?> main();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
@@ -75,7 +74,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(1)
     void theLeaderAddsNewMembersOneAtATime() {
         round(A, List.of(A), tags(A, B, C));
 
@@ -83,7 +81,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(2)
     void aFollowerAddsNoVoter() {
         round(B, List.of(A, B), tags(A, B, C));
 
@@ -94,7 +91,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(3)
     void aVoterIsNotAddedAgain() {
         round(A, List.of(A, B), tags(A, B));
 
@@ -105,7 +101,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(4)
     void aDeadMemberKeepsItsVote() {
         round(A, List.of(A, B, C), tags(A, B));
 
@@ -116,7 +111,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(5)
     void aMemberThatDoesNotAnswerHoldsNoOtherUp() {
         cluster.silence("b", Integer.MAX_VALUE);
 
@@ -126,7 +120,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(6)
     void aMemberWithAnotherTagIsSkipped() {
         Map<String, String> members = tags(A, C);
         members.putAll(Map.of("b", "hello", "d", "", "e", "e:8402 e:8400 hello"));
@@ -137,7 +130,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(7)
     void nodesFindEachOtherAndEveryLeaderAdmitsThem(@TempDir Path folder) throws IOException {
         WatchedNode a = leader(folder);
         WatchedNode b = next(folder);
@@ -160,7 +152,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(7)
     void pausesBetweenItsRounds(@TempDir Path folder) throws IOException {
         FakeRaft raft = leader(folder).raft();
         long before = raft.questions();
@@ -173,7 +164,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(8)
     void closingStopsGossip(@TempDir Path folder) throws Exception {
         String advice = "Gossip and the thread that admits are parts, too. Close them first.";
         WatchedNode a = leader(folder);
@@ -191,7 +181,6 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    @Order(9)
     void aStartWithoutGossipLeavesNothingOpen(@TempDir Path folder) throws IOException {
         String advice = "If Gossip fails to start, close the other parts, and throw the failure.";
         WatchedNode a = next(folder);

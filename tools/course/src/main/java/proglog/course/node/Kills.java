@@ -15,24 +15,12 @@ import proglog.course.Client;
 import proglog.course.ClientConfig;
 
 /// Kills nodes while clients append, and then audits the log of every node. For one thread only.
-final class Kills {
+record Kills(Nodes nodes, Observer observer, Writers writers, Consumer<String> steps) {
 
     /// The appends of a round. The kill comes when half of them are acknowledged.
     static final int ROUND = 200;
 
     private static final Duration LIMIT = Duration.ofSeconds(60); // for each wait
-
-    private final Nodes nodes;
-    private final Observer observer;
-    private final Writers writers;
-    private final Consumer<String> steps;
-
-    private Kills(Nodes nodes, Observer observer, Writers writers, Consumer<String> steps) {
-        this.nodes = nodes;
-        this.observer = observer;
-        this.writers = writers;
-        this.steps = steps;
-    }
 
     /// Starts the nodes, kills the leader `leaderKills` times, and then all nodes at once.
     ///

@@ -14,8 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.Deadline;
@@ -23,11 +21,12 @@ import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.course.Engines;
 import proglog.course.GossipNode;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 import proglog.course.node.Census.Step;
 
 /// Stage 10e: nodes come back at other addresses, and without their disks.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class MovingChecks {
 
     private static final List<String> PEERS = List.of("b", "a", "c"); // the first is not the least
@@ -90,7 +89,6 @@ public abstract class MovingChecks {
     }
 
     @Test
-    @Order(1)
     void nodesFindEachOtherAgainWhenAllHaveMoved() throws IOException {
         GossipNode a = start("a", "1");
         try (var stranger = new DatagramSocket(0, Layout.HOST)) {
@@ -130,7 +128,6 @@ public abstract class MovingChecks {
     }
 
     @Test
-    @Order(2)
     void onlyTheFirstPeerFoundsAndOnlyAmongEmptyDisks() {
         String silent = "A silent peer may have the log, and a second cluster would hide it.";
         Optional<Set<String>> none = Optional.empty();
@@ -153,7 +150,6 @@ public abstract class MovingChecks {
     }
 
     @Test
-    @Order(3)
     void joinsOnlyWhenItIsNoVoter() {
         for (String self : List.of("b", "a")) {
             requireStep(
@@ -175,7 +171,6 @@ public abstract class MovingChecks {
     }
 
     @Test
-    @Order(4)
     void theLeaderRemovesTheVotersWithoutDisks() throws Exception {
         List<ClusterNode> voters = Engines.localNodes("a", "b", "c", "d", "e", "f", "g");
         voters.forEach(cluster::addVoter);

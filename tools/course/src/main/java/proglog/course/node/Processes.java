@@ -10,13 +10,10 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.URI;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.course.Engines;
+import proglog.course.Workspace;
 
 /// Nodes in processes of their own, which end with this one however it ends. It signals only the
 /// processes that it has started.
@@ -98,21 +96,11 @@ final class Processes implements Nodes, AutoCloseable {
         File output = layout.output(node).toFile();
         long outputFrom = output.length();
         var builder = new ProcessBuilder(command).redirectError(Redirect.appendTo(output));
-        builder.environment().put("CLASSPATH", classPath());
+        List<String> path = Workspace.classPath(main).stream().map(Path::toString).toList();
+        builder.environment().put("CLASSPATH", String.join(File.pathSeparator, path));
         Child child = new Child(builder.start(), new AtomicBoolean(), outputFrom);
         children.put(node, child);
         Thread.ofPlatform().daemon().name("ready-" + node.name()).start(() -> listen(child));
-    }
-
-    // In this process's order, so the reader's proglog.raft comes before the library's.
-    private String classPath() {
-        List<String> entries = new ArrayList<>();
-        if (main.getClassLoader() instanceof URLClassLoader loader) {
-            Arrays.stream(loader.getURLs())
-                    .forEach(url -> entries.add(Path.of(URI.create(url.toString())).toString()));
-        }
-        entries.add(System.getProperty("java.class.path"));
-        return String.join(File.pathSeparator, entries);
     }
 
     private static void listen(Child child) {

@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.course.Engines;
 import proglog.course.NodeConfig;
@@ -31,6 +33,7 @@ import proglog.v1.LogGrpc;
 
 /// Stage 10d: a node with TLS, an ACL, telemetry and probes, which passes the checks of stages 10a
 /// and 10c, too.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // its own checks before the inherited ones
 public abstract class SecureChecks extends DrainChecks {
 
     private static final String READY =

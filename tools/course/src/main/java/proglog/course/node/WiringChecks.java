@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
@@ -25,7 +24,6 @@ public abstract class WiringChecks extends NodeChecks {
             "Close every part once, in the reverse order of opening: server, Raft, log.";
 
     @Test
-    @Order(1)
     void onlyTheFounderBeginsACluster(@TempDir Path folder) throws IOException {
         WatchedNode a = leader(folder);
         WatchedNode b = next(folder);
@@ -43,7 +41,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(2)
     void servesTheLogOfTheCluster(@TempDir Path folder) throws IOException {
         WatchedNode a = leader(folder);
 
@@ -66,7 +63,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(3)
     void listensOnlyAtItsAddress(@TempDir Path folder) throws IOException {
         int port = leader(folder).rpcSocket().getPort();
 
@@ -79,7 +75,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(4)
     void closingStopsAllParts(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
 
@@ -94,7 +89,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(5)
     void closesRaftBeforeTheLog(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
         WatchedNode b = next(folder);
@@ -112,7 +106,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(6)
     void keepsItsFilesInItsFolder(@TempDir Path folder) throws Exception {
         String advice =
                 "Give the FileLog and Raft a folder each below config.folder(), the same at every"
@@ -158,7 +151,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(7)
     void aFailedStartLeavesNothingOpen(@TempDir Path folder) throws IOException {
         String advice = "If a part fails to start, close those that have, and throw the failure.";
         WatchedNode a = next(folder);
@@ -176,7 +168,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(7)
     void closesTheServerFirstAndTheLogLast(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
         a.produce(1, "one", WIRE);
@@ -198,7 +189,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(7)
     void aRaftThatCannotStartLeavesNoLogOpen(@TempDir Path folder) throws Exception {
         String advice = "Clean up after a RuntimeException as after an IOException, and throw it.";
         WatchedNode a = leader(folder);
@@ -217,7 +207,6 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
-    @Order(8)
     void tellsWhenRaftHasStopped(@TempDir Path folder) throws IOException {
         String advice = "Return raft.failure(), so that the process of a broken node can end.";
         WatchedNode a = leader(folder);

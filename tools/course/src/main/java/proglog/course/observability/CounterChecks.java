@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.Log;
 
@@ -21,10 +20,7 @@ public abstract class CounterChecks extends ObservedLogChecks {
     private static final String FAILURES = "mylog.failures";
     private static final AttributeKey<String> OPERATION = AttributeKey.stringKey("operation");
 
-    protected CounterChecks() {}
-
     @Test
-    @Order(1)
     void behavesAsTheInnerLog() throws IOException, InterruptedException {
         inner.append(new byte[] {7});
         step("The inner log has one record already.");
@@ -60,7 +56,6 @@ public abstract class CounterChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(2)
     void countsRecords() throws IOException {
         Log log = observed();
 
@@ -80,7 +75,6 @@ public abstract class CounterChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(3)
     void countsFailures() throws IOException {
         Log log = observed();
         log.append(values(1));
@@ -111,14 +105,12 @@ public abstract class CounterChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(4)
     void makesNoSeriesForEachRecord() throws IOException {
         expectFewSeries(RECORDS);
         expectFewSeries(FAILURES);
     }
 
     @Test
-    @Order(5)
     void letsCallsRunAtTheSameTime() throws IOException, InterruptedException {
         Log log = observed();
         step("While one append waits in the inner log, another thread appends two records.");

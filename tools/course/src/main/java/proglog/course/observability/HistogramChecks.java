@@ -8,7 +8,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.Log;
 
@@ -20,10 +19,7 @@ public abstract class HistogramChecks extends ObservedLogChecks {
 
     private static final String DURATION = "mylog.append.duration";
 
-    protected HistogramChecks() {}
-
     @Test
-    @Order(1)
     void hasOneMeasurementForEachAppend() throws IOException {
         Log log = observed();
 
@@ -36,7 +32,6 @@ public abstract class HistogramChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(2)
     void measuresInSeconds() throws IOException {
         Log log = observed();
         long begun = System.nanoTime();
@@ -62,7 +57,6 @@ public abstract class HistogramChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(3)
     void tellsFastAppendsFromSlowOnes() throws IOException {
         observed().append(values(1));
 
@@ -84,7 +78,6 @@ public abstract class HistogramChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(4)
     void measuresAnAppendThatFails() throws IOException {
         Log log = observed();
 
@@ -104,7 +97,6 @@ public abstract class HistogramChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(5)
     void measuresOverlappingAppendsApart() throws IOException {
         Log log = observed();
         log.append(values(1)); // loads the classes, which would make the second append slow
@@ -130,7 +122,6 @@ public abstract class HistogramChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(6)
     void makesNoSeriesForEachRecord() throws IOException {
         expectFewSeries(DURATION);
     }

@@ -2,12 +2,12 @@ package proglog.course.observability;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import proglog.course.ListLog;
 import proglog.course.Log;
 
 /// A log in memory that does what a check says inside its next call. For many threads.
@@ -21,7 +21,7 @@ final class ScriptedLog implements Log {
     /// All calls but those of `end`.
     final List<String> calls = new CopyOnWriteArrayList<>();
 
-    private final List<byte[]> records = new ArrayList<>(); // guarded by this
+    private final ListLog records = new ListLog();
     private final AtomicReference<Step> next = new AtomicReference<>(() -> {});
 
     /// Runs `step` at the start of the next call other than `end`, on its thread.
@@ -32,25 +32,18 @@ final class ScriptedLog implements Log {
     @Override
     public long append(List<byte[]> values) throws IOException {
         begin("append(" + values.stream().map(Arrays::toString).toList() + ")");
-        synchronized (this) {
-            records.addAll(values);
-            return (long) records.size() - values.size();
-        }
+        return records.append(values);
     }
 
     @Override
     public Optional<byte[]> read(long offset) throws IOException {
         begin("read(" + offset + ")");
-        synchronized (this) {
-            return offset >= 0 && offset < records.size()
-                    ? Optional.of(records.get((int) offset))
-                    : Optional.empty();
-        }
+        return records.read(offset);
     }
 
     @Override
-    public synchronized long end() {
-        return records.size();
+    public long end() {
+        return records.end();
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.Log;
 import proglog.course.observability.ScriptedLog.Step;
@@ -18,10 +17,7 @@ public abstract class SpanChecks extends ObservedLogChecks {
 
     private static final AttributeKey<Long> OFFSET = AttributeKey.longKey("offset");
 
-    protected SpanChecks() {}
-
     @Test
-    @Order(1)
     void anAppendIsASpanWithItsOffset() throws IOException {
         inner.append(values(7));
         Log log = observed();
@@ -44,7 +40,6 @@ public abstract class SpanChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(2)
     void theSpanIsAChildOfItsRequest() throws IOException {
         Log log = observed();
 
@@ -63,7 +58,6 @@ public abstract class SpanChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(3)
     void theInnerLogWorksInsideOfTheSpan() throws IOException {
         Log log = observed();
         step("During an append, the inner log makes a span called sync.");
@@ -80,7 +74,6 @@ public abstract class SpanChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(4)
     void theSpanOfAFailedAppendEndsAsAnError() throws IOException {
         Log log = observed();
 
@@ -98,7 +91,6 @@ public abstract class SpanChecks extends ObservedLogChecks {
     }
 
     @Test
-    @Order(5)
     void overlappingAppendsHaveASpanEach() throws IOException {
         Log log = observed();
         step("While one append waits in the inner log, a thread without a current span appends.");

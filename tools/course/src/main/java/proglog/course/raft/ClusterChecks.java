@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -59,7 +58,6 @@ public abstract class ClusterChecks extends RaftChecks {
     }
 
     @Test
-    @Order(4)
     void growsFromOneRealNodeToThree(@TempDir Path folder) throws IOException {
         requireNoEarlierFailure();
         List<ClusterNode> nodes = Engines.localNodes("a", "b", "c");
@@ -125,7 +123,6 @@ public abstract class ClusterChecks extends RaftChecks {
     }
 
     @Test
-    @Order(5)
     @Tag("score")
     void measuresTheTimeToElect(TestReporter reporter) {
         requireNoEarlierFailure();

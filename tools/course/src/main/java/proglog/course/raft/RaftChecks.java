@@ -3,19 +3,18 @@ package proglog.course.raft;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 import proglog.raft.RaftServer;
 import proglog.raft.sim.Simulator;
 
 /// Stages 8r to 8u: a Raft follows figure 2 in the simulator, as far as the stage asks.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 @Timeout(120)
 public abstract class RaftChecks {
 
@@ -34,20 +33,17 @@ public abstract class RaftChecks {
     }
 
     @Test
-    @Order(1)
     void followsTheRulesInScriptedRuns() throws IOException {
         requireNone(simulator.findInScripts());
     }
 
     @Test
-    @Order(2)
     void followsTheRulesInRandomRuns() throws IOException {
         requireNoEarlierFailure();
         requireNone(simulator.findInSeeds(stage.compareTo("8t") < 0 ? EARLY_SEEDS : SEEDS));
     }
 
     @Test
-    @Order(3)
     void repeatsARunFromItsSeed() {
         requireNoEarlierFailure();
         if (!simulator.run("1").text().equals(simulator.run("1").text())) {

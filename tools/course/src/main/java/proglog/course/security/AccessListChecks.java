@@ -13,15 +13,14 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 5c: a call reaches the service only if a line of the access list allows it.
-@TestMethodOrder(OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class AccessListChecks {
 
     private static final String ROOT_ONLY = "root produce consume";
@@ -30,12 +29,9 @@ public abstract class AccessListChecks {
     private static final List<String> EITHER = methods("GetServers");
     private static final List<String> ONE = methods("Produce");
 
-    protected AccessListChecks() {}
-
     protected abstract ServerInterceptor parse(String text);
 
     @Test
-    @Order(1)
     void aNameWithoutALineMayDoNothing(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         Client root = Client.named("root", ours);
@@ -69,7 +65,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(2)
     void anActionAllowsOnlyItsMethods(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         Client producer = Client.named("root", ours);
@@ -86,7 +81,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(3)
     void aMethodWithoutAnActionIsClosedToEveryone(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         try (Guarded server = serve(ours.server(), ROOT_ONLY)) {
@@ -100,7 +94,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(4)
     void theLinesOfANameAddUp(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         Client root = Client.named("root", ours);
@@ -113,7 +106,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(5)
     void anUnknownActionIsRejected() {
         String found = "It returns a list.";
         try {
@@ -131,7 +123,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(6)
     void aClientWithoutANameIsUnauthenticated(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         String advice = "A client has a name only if its certificate has exactly one CN.";
@@ -156,7 +147,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(7)
     void theNameIsTheWholeCommonName(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         String advice = "The name is the whole value of CN. Parse the subject with LdapName.";
@@ -170,7 +160,6 @@ public abstract class AccessListChecks {
     }
 
     @Test
-    @Order(8)
     void aPartOfASubjectMayHaveSeveralAttributes(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         String advice =

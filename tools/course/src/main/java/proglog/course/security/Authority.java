@@ -9,8 +9,6 @@ import io.grpc.util.CertificateUtils;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,18 +29,14 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import proglog.security.CertsCommand;
+import proglog.course.Engines;
 
 /// A folder like that of `./proglog certs`, and credentials from it that are known to be right.
 record Authority(Path folder) {
 
     /// Makes a new authority, with certificates for `server`, `root` and `nobody`.
     static Authority in(Path folder) throws IOException {
-        var command = CertsCommand.commandLine().setOut(new PrintWriter(Writer.nullWriter()));
-        if (command.execute("--dir", folder.toString()) != 0) {
-            throw new IOException("no certificates could be made in " + folder);
-        }
-        return new Authority(folder);
+        return new Authority(Engines.certificates(folder));
     }
 
     /// A server that asks for a client's certificate, and also serves a client without one.

@@ -19,18 +19,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 import proglog.security.MutualTls;
 import proglog.security.Subject;
 import proglog.security.TlsFiles;
 
 /// Stage 5d: each certificate of the reader's CA works in its role, and in no other.
-@TestMethodOrder(OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class AuthorityChecks {
 
     private static final List<String> HERE = List.of("localhost", "127.0.0.1");
@@ -88,7 +87,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(1)
     void yourTlsWorksWithYourCertificates() throws Exception {
         steps.add("Your Tls serves with server.pem, and calls localhost with root.pem.");
         require(
@@ -100,7 +98,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(2)
     void aServerIsAcceptedAsItsHostsOnly() throws Exception {
         issue("far", SERVER, List.of("log.example", "127.0.0.2", "::1", "www.log.example"));
         for (String host : List.of("127.0.0.2", "[::1]", "log.example", "www.log.example")) {
@@ -121,7 +118,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(3)
     void onlyTheCaCanSign() throws IOException {
         String advice = "Only ca.pem may have basic constraints that say CA.";
         String forged = ours.copy("nobody", "CN=root", "nobody", Duration.ofDays(1));
@@ -141,7 +137,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(4)
     void aCertificateHasOneRole() throws Exception {
         String advice =
                 "The extended key usage of a client is only clientAuth, and that of a server only"
@@ -160,7 +155,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(5)
     void onlyAPeerJoinsProglogsNodes() throws IOException {
         try (MutualTls node = MutualTls.open(TlsFiles.in(ours.folder(), "peer"))) {
             steps.add("Two nodes of Proglog show each other peer.pem.");
@@ -181,7 +175,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(6)
     void theSubjectIsTheName() throws Exception {
         for (String name : List.of("alice", "root,O=Shop")) {
             issue(name, CLIENT, List.of());
@@ -195,7 +188,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(7)
     void eachCertificateHasItsOwnKeyAndSerialNumber() throws IOException {
         List<X509Certificate> earlier = new ArrayList<>();
         for (String name : ALL) {
@@ -223,7 +215,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(8)
     void certificatesAllowForClockSkewAndExpire(@TempDir Path ahead, @TempDir Path past)
             throws Exception {
         String advice =
@@ -254,7 +245,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(9)
     void onlyItsOwnerReadsAKey() throws IOException {
         if (ours.folder().getFileSystem().supportedFileAttributeViews().contains("posix")) {
             for (String name : ALL) {
@@ -270,7 +260,6 @@ public abstract class AuthorityChecks {
     }
 
     @Test
-    @Order(10)
     void noFileIsReplaced() throws Exception {
         Files.delete(key("root"));
         Files.delete(ours.folder().resolve("nobody.pem"));

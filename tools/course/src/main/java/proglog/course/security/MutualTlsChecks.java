@@ -7,25 +7,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 5b: the server knows which client has reached it.
-@TestMethodOrder(OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class MutualTlsChecks {
-
-    protected MutualTlsChecks() {}
 
     protected abstract ServerCredentials forServer(Path certs) throws IOException;
 
     protected abstract ChannelCredentials forClient(Path certs, String name) throws IOException;
 
     @Test
-    @Order(1)
     void theServerRefusesAStranger(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         try (ProbeServer server = ProbeServer.start(forServer(certs))) {
@@ -44,7 +40,6 @@ public abstract class MutualTlsChecks {
     }
 
     @Test
-    @Order(2)
     void theServerRefusesAForgedCertificate(@TempDir Path certs, @TempDir Path forged)
             throws IOException {
         Authority ours = Authority.in(certs);
@@ -63,7 +58,6 @@ public abstract class MutualTlsChecks {
     }
 
     @Test
-    @Order(3)
     void theServerAdmitsEveryClientOfTheAuthority(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         try (ProbeServer server = ProbeServer.start(forServer(certs))) {
@@ -82,7 +76,6 @@ public abstract class MutualTlsChecks {
     }
 
     @Test
-    @Order(4)
     void theClientShowsTheCertificateOfItsName(@TempDir Path certs) throws IOException {
         try (ProbeServer server = ProbeServer.start(Authority.in(certs).server())) {
             for (String name : List.of("root", "nobody")) {
@@ -103,7 +96,6 @@ public abstract class MutualTlsChecks {
     }
 
     @Test
-    @Order(5)
     void bothEndsRefuseAnExpiredCertificate(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         String oldClient = ours.copy("root", "CN=root", "ca", Duration.ofDays(-1));

@@ -7,25 +7,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 
 /// Stage 5a: the connection is encrypted, and the client knows which server it has reached.
-@TestMethodOrder(OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class TlsChecks {
-
-    protected TlsChecks() {}
 
     protected abstract ServerCredentials forServer(Path certs) throws IOException;
 
     protected abstract ChannelCredentials forClient(Path certs, String name) throws IOException;
 
     @Test
-    @Order(1)
     void theServerSpeaksOnlyTls(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         try (ProbeServer server = ProbeServer.start(forServer(certs))) {
@@ -48,7 +44,6 @@ public abstract class TlsChecks {
     }
 
     @Test
-    @Order(2)
     void theClientReachesOurServer(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
         String second = ours.copy("server", "CN=second", "ca", Duration.ofDays(1));
@@ -67,7 +62,6 @@ public abstract class TlsChecks {
     }
 
     @Test
-    @Order(3)
     void theClientRefusesAnImpostor(@TempDir Path certs, @TempDir Path forged) throws IOException {
         Authority.in(certs);
         try (ProbeServer impostor = ProbeServer.start(Authority.in(forged).serverForAnyone())) {
@@ -85,7 +79,6 @@ public abstract class TlsChecks {
     }
 
     @Test
-    @Order(4)
     void theClientRefusesTheCertificateOfAnotherHost(@TempDir Path certs) throws IOException {
         try (ProbeServer server = ProbeServer.start(Authority.in(certs).server())) {
             Outcome outcome = server.callAsHost(forClient(certs, "root"), "log.invalid");

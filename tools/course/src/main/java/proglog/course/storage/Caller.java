@@ -1,42 +1,26 @@
 package proglog.course.storage;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// A thread that calls the log. The [Watchdog] ends a wait for one that is stuck.
-final class Caller<T> {
+record Caller<T>(FutureTask<T> task, Thread thread) {
 
     // Only a log that waits by spinning makes a check wait so long.
     private static final Duration TO_BLOCK = Duration.ofSeconds(1);
     private static final Duration BETWEEN_LOOKS = Duration.ofNanos(100_000);
 
-    private final CompletableFuture<T> result;
-    private final Thread thread;
-
-    private Caller(CompletableFuture<T> result, Thread thread) {
-        this.result = result;
-        this.thread = thread;
-    }
-
     static <T> Caller<T> start(Supplier<T> calls) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Runnable body =
-                () -> {
-                    try {
-                        result.complete(calls.get());
-                    } catch (RuntimeException | Error e) {
-                        result.completeExceptionally(e);
-                    }
-                };
-        return new Caller<>(result, Thread.ofPlatform().daemon().name("caller").start(body));
+        FutureTask<T> task = new FutureTask<>(calls::get);
+        return new Caller<>(task, Thread.ofPlatform().daemon().name("caller").start(task));
     }
 
     boolean isDone() {
-        return result.isDone();
+        return task.isDone();
     }
 
     /// Waits until the thread waits for something, or is done.
@@ -60,7 +44,7 @@ final class Caller<T> {
     /// Waits for the result, and throws what the thread has thrown.
     T result() {
         try {
-            return result.get();
+            return task.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the check was ended", e);

@@ -1,7 +1,6 @@
 package proglog.course.storage;
 
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
@@ -16,7 +15,6 @@ public abstract class CorruptionChecks extends StorageChecks {
                 + " and leave the file as it is?";
 
     @Test
-    @Order(1)
     void reportsAFlippedBit() {
         try (Run run = subject().onNewDisk(ADVICE)) {
             run.open();
@@ -29,7 +27,6 @@ public abstract class CorruptionChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void reportsAFlippedBitFromBeforeARestart() {
         try (Run run = subject().onNewDisk(ADVICE)) {
             run.open();
@@ -43,7 +40,6 @@ public abstract class CorruptionChecks extends StorageChecks {
     }
 
     @Test
-    @Order(3)
     void stillCutsOffATornWrite() {
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
             run.open();
@@ -56,7 +52,6 @@ public abstract class CorruptionChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void reportsAFlippedBitInALargeValue() {
         String advice =
                 "The next frame may be megabytes away. Does the search go on to the end of the"
@@ -73,7 +68,6 @@ public abstract class CorruptionChecks extends StorageChecks {
     }
 
     @Test
-    @Order(5)
     void takesAnEmptyValueForProof() {
         String advice =
                 "A frame may be only a header, and may end with the file. Does the search try the"
@@ -87,7 +81,6 @@ public abstract class CorruptionChecks extends StorageChecks {
     }
 
     @Test
-    @Order(6)
     void cutsOffATornWriteThatFollowsARecovery() {
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
             run.open();

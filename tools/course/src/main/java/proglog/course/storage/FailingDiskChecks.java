@@ -1,6 +1,5 @@
 package proglog.course.storage;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.PowerCut.Names;
 
@@ -8,13 +7,11 @@ import proglog.course.disk.PowerCut.Names;
 public abstract class FailingDiskChecks extends StorageChecks {
 
     @Test
-    @Order(1)
     void acknowledgesNothingAfterAFailedSync() {
         new Failures(subject(), Names.ALL, FRUIT.subList(0, 2)).failEachSync();
     }
 
     @Test
-    @Order(2)
     void losesNothingOnAFullDisk() {
         new Failures(subject(), Names.ALL, FRUIT.subList(0, 2)).fillUpAtEachWrite();
     }

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.course.http.LogRules;
@@ -17,7 +16,6 @@ public abstract class FileChecks extends StorageChecks {
                     + " next append write behind them?";
 
     @Test
-    @Order(1)
     void readsWhatWasAppended(@TempDir Path temporary) {
         String advice =
                 "Does open create a missing folder? append returns the offset of its first value,"
@@ -33,7 +31,6 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void hasItsRecordsWhenItIsOpenedAgain(@TempDir Path folder) {
         try (Run run = subject().in(folder, REOPEN)) {
             run.open();
@@ -48,7 +45,6 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    @Order(3)
     void keepsItsRecordsWhenItIsKilled() {
         String advice =
                 "Has append written every byte to the file when it returns? Do you reach files only"
@@ -66,7 +62,6 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void storesAnyBytes() {
         String advice =
                 "A value may be empty or large, and may have any bytes. Does a length of four bytes"
@@ -83,7 +78,6 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    @Order(5)
     void closesItsFiles() {
         try (Run run = subject().onNewDisk("Does close close every channel and stream?")) {
             run.open();
@@ -96,7 +90,6 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    @Order(6)
     void waitsForARecord() {
         String advice =
                 "await is true when the record can be read, and false after the time-out. Does"
@@ -128,19 +121,16 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    @Order(7)
     void servesManyThreads() {
         Crowd.appendAndRead(subject(), "Does one lock cover the write and the choice of offsets?");
     }
 
     @Test
-    @Order(8)
     void repeatsShortReadsAndWrites() {
         transferInParts();
     }
 
     @Test
-    @Order(9)
     void keepsTheRulesOfChapter1() throws Exception {
         asInChapter1(LogRules.RECORDS, LogRules.BATCHES, LogRules.WAKE_UPS);
     }

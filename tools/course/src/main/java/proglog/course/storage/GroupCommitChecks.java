@@ -2,7 +2,6 @@ package proglog.course.storage;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -25,7 +24,6 @@ public abstract class GroupCommitChecks extends StorageChecks {
                     + " all later ones. How do the threads that only waited learn of it?";
 
     @Test
-    @Order(1)
     void sharesASync() {
         try (Run run = subject().onNewDisk(SHARE)) {
             run.open();
@@ -41,13 +39,11 @@ public abstract class GroupCommitChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void survivesACrashInAGroup() {
         crashInAGroup(subject(), FRUIT.subList(0, 3));
     }
 
     @Test
-    @Order(3)
     void survivesACrashInAGroupThatFillsASegment() {
         crashInAGroup(subject(256), IntStream.range(0, 5).mapToObj(i -> value(i, 130)).toList());
     }
@@ -66,7 +62,6 @@ public abstract class GroupCommitChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void failsTheWholeGroupWhenItsSyncFails() {
         for (int number = 1; number <= 4; number++) {
             try (Run run = subject().onNewDisk(FAILED_GROUP)) {
@@ -85,7 +80,6 @@ public abstract class GroupCommitChecks extends StorageChecks {
     }
 
     @Test
-    @Order(5)
     void givesEachAppendItsOwnOffsets() {
         Crowd.appendAndRead(
                 subject(1024),
@@ -94,7 +88,6 @@ public abstract class GroupCommitChecks extends StorageChecks {
     }
 
     @Test
-    @Order(6)
     void losesNothingWhenAGroupFillsTheDisk() {
         String advice =
                 "When a write fails, each append of its group must throw an IOException, unless its"
@@ -115,13 +108,11 @@ public abstract class GroupCommitChecks extends StorageChecks {
     }
 
     @Test
-    @Order(7)
     void stillKeepsTheRulesOfChapter1() throws Exception {
         asInChapter1(LogRules.RECORDS, LogRules.BATCHES);
     }
 
     @Test
-    @Order(8)
     @Tag("score")
     void countsTheSyncsForAnAppend(TestReporter reporter) {
         int lone = 64;

@@ -1,7 +1,6 @@
 package proglog.course.storage;
 
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.http.LogRules;
 
@@ -17,7 +16,6 @@ public abstract class IndexChecks extends StorageChecks {
                     + " with channel.read(buffer, position).";
 
     @Test
-    @Order(1)
     void readsLittleFromTheDiskAndKeepsLittleInMemory() {
         try (Run run = subject(2 * RECORDS * VALUE_BYTES).onNewDisk(INDEX)) {
             run.open();
@@ -75,7 +73,6 @@ public abstract class IndexChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void appendsAtTheEndAfterARead() {
         String advice = "Does a read move the position of the channel at which append writes?";
         try (Run run = subject().onNewDisk(advice)) {
@@ -91,7 +88,6 @@ public abstract class IndexChecks extends StorageChecks {
     }
 
     @Test
-    @Order(3)
     void verifiesWhatItReads() {
         String advice =
                 "A bit can flip at any time. Does read verify the length and the checksum, and"
@@ -105,7 +101,6 @@ public abstract class IndexChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void readsWhileOthersAppend() {
         Crowd.appendAndRead(
                 subject(),
@@ -113,19 +108,16 @@ public abstract class IndexChecks extends StorageChecks {
     }
 
     @Test
-    @Order(5)
     void guardsItsIndexAgainstReaders() {
         SharedCollections.check(subject(), FRUIT);
     }
 
     @Test
-    @Order(6)
     void repeatsShortReads() {
         transferInParts();
     }
 
     @Test
-    @Order(7)
     void reportsAFileThatEndsTooSoon() {
         String advice =
                 "channel.read returns -1 at the end of the file. Throw an IOException then.";
@@ -138,7 +130,6 @@ public abstract class IndexChecks extends StorageChecks {
     }
 
     @Test
-    @Order(8)
     void stillKeepsTheRulesOfChapter1() throws Exception {
         asInChapter1(LogRules.values());
     }

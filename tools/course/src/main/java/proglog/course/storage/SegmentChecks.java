@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.Operation;
 import proglog.course.disk.PowerCut;
@@ -27,7 +26,6 @@ public abstract class SegmentChecks extends StorageChecks {
                     + " segment does not begin at the offset where the one before it ends?";
 
     @Test
-    @Order(1)
     void spreadsItsRecordsOverSegments() {
         try (Run run = subject(SEGMENT_BYTES).onNewDisk(ROLL)) {
             run.open();
@@ -57,7 +55,6 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void takesMoreThanASegmentHolds() {
         String advice = "A segment may grow beyond segmentBytes by one append, however large.";
         try (Run run = subject(TINY_SEGMENT_BYTES).onNewDisk(advice)) {
@@ -72,7 +69,6 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(3)
     void survivesACrashThatForgetsNames() {
         Subject subject = subject(TINY_SEGMENT_BYTES);
         try (Run run = subject.onNewDisk(Crashes.NAMES)) {
@@ -90,7 +86,6 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void reportsAMissingSegment() {
         Subject subject = subject(TINY_SEGMENT_BYTES);
         try (Run run = subject.onNewDisk(GAP)) {
@@ -108,7 +103,6 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(5)
     void reportsAFlippedBitInAnOlderSegment() {
         Subject subject = subject(TINY_SEGMENT_BYTES);
         try (Run run = subject.onNewDisk(GAP)) {
@@ -119,7 +113,6 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(6)
     void survivesAFailureWhileItBeginsASegment() {
         Failures failures = new Failures(subject(TINY_SEGMENT_BYTES), Names.NONE, FILLING);
         failures.failEachSync();
@@ -127,20 +120,17 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(7)
     void readsWhileSegmentsBegin() {
         Crowd.appendAndRead(
                 subject(TINY_SEGMENT_BYTES), "Is the list of segments safe for many threads?");
     }
 
     @Test
-    @Order(8)
     void guardsItsSegmentsAgainstReaders() {
         SharedCollections.check(subject(TINY_SEGMENT_BYTES), FILLING);
     }
 
     @Test
-    @Order(9)
     void syncsTheNamesOfNewParents() {
         Subject subject = subject().below("new/parents");
         try (Run run = subject.onNewDisk(Crashes.NAMES)) {
@@ -153,7 +143,6 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
-    @Order(10)
     void worksWhereAFolderCannotBeOpened() {
         try (Run run =
                 subject(TINY_SEGMENT_BYTES)

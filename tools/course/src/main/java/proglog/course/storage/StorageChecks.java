@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import proglog.course.Log;
+import proglog.course.SourceOrder;
 import proglog.course.http.LogRules;
 
 /// What the checks of all stages of chapter 3 share.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestMethodOrder(SourceOrder.class)
 public abstract class StorageChecks {
 
     /// Of one length, so that a new frame fits exactly in the place of an old one.

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.Faults;
 import proglog.course.disk.PowerCut;
@@ -16,7 +15,6 @@ public abstract class SyncChecks extends StorageChecks {
     private static final PowerCut CUT = PowerCut.losingBytes(Names.ALL);
 
     @Test
-    @Order(1)
     void keepsWhatItHasAcknowledged() {
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
             run.open();
@@ -32,7 +30,6 @@ public abstract class SyncChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void showsNoRecordBeforeItIsSynced() {
         String advice = "Write, then sync, and only then let read, end and await see the record.";
         try (Run run = subject().onNewDisk(advice)) {
@@ -64,7 +61,6 @@ public abstract class SyncChecks extends StorageChecks {
     }
 
     @Test
-    @Order(3)
     void keepsWhatItShowsAfterAKill() {
         String advice =
                 "A killed process may leave records that are written and not synced. Does open sync"
@@ -86,7 +82,6 @@ public abstract class SyncChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void syncsOnceForABatch() {
         try (Run run = subject().onNewDisk("Write all values of an append, and then sync once.")) {
             run.open();

@@ -1,6 +1,5 @@
 package proglog.course.storage;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.PowerCut.Names;
 
@@ -8,7 +7,6 @@ import proglog.course.disk.PowerCut.Names;
 public abstract class TornWriteChecks extends StorageChecks {
 
     @Test
-    @Order(1)
     void survivesACrashAtEveryOperation() {
         Crashes crashes = new Crashes(subject(), Names.ALL, 24);
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
@@ -23,7 +21,6 @@ public abstract class TornWriteChecks extends StorageChecks {
     }
 
     @Test
-    @Order(2)
     void survivesASecondCrashWhileItRecovers() {
         Crashes crashes = new Crashes(subject(), Names.ALL, 4);
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
@@ -36,7 +33,6 @@ public abstract class TornWriteChecks extends StorageChecks {
     }
 
     @Test
-    @Order(3)
     void survivesALengthOfTwoGigabytes() {
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
             run.open();
@@ -48,7 +44,6 @@ public abstract class TornWriteChecks extends StorageChecks {
     }
 
     @Test
-    @Order(4)
     void survivesACrashInALargeValue() {
         try (Run run = subject().onNewDisk(Crashes.SYNC)) {
             run.open();

@@ -1,5 +1,6 @@
-package proglog.course.consensus;
+package proglog.course;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.io.IOException;
@@ -7,19 +8,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import proglog.course.Log;
-import proglog.course.Story;
 
 /// A node's local log, in memory, so that no check depends on the reader's chapter 3. Its records
 /// outlive `close`, as those of a file do. For many threads.
-final class ListLog implements Log {
+public final class ListLog implements Log {
 
     private final List<byte[]> records = new ArrayList<>();
     private boolean isFull;
     private boolean wasClosed;
 
-    ListLog(String... texts) {
-        records.addAll(Values.of(texts));
+    public ListLog(String... texts) {
+        List.of(texts).forEach(text -> records.add(text.getBytes(UTF_8)));
     }
 
     @Override
@@ -65,12 +64,16 @@ final class ListLog implements Log {
         wasClosed = true;
     }
 
-    synchronized boolean wasClosed() {
+    public synchronized boolean wasClosed() {
         return wasClosed;
     }
 
+    public synchronized List<String> texts() {
+        return records.stream().map(value -> new String(value, UTF_8)).toList();
+    }
+
     /// Every later append fails.
-    synchronized void fill() {
+    public synchronized void fill() {
         isFull = true;
     }
 }
