@@ -103,6 +103,7 @@ set "MAIN=proglog.security.CertsCommand"
 goto start
 
 :do_log
+if "%~1"=="dump" if exist "%ROOT%\ch10-deploy\target\built" goto do_up
 if not "%~1"=="dump" if not "%~1"=="verify" if not "%~1"=="--version" goto do_up
 set "MODULE=ch03-storage"
 set "MAIN=proglog.storage.LogCommand"

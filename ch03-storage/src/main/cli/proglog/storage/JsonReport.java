@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import proglog.Bytes;
 import proglog.LogRecord;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -67,11 +69,28 @@ final class JsonReport implements Report {
                     line("record")
                             .put("offset", found.offset())
                             .put("time", found.appendedAt().toString())
-                            .put(
-                                    "value",
-                                    Base64.getEncoder()
-                                            .encodeToString(found.value().toByteArray())));
+                            .put("value", base64(found.value())));
+            filter.nested().accept(found, this::nested);
         }
+    }
+
+    private void nested(NestedRecord record) {
+        ObjectNode line =
+                line("message")
+                        .put("offset", record.offset())
+                        .put("key", base64(record.key()))
+                        .put("value", base64(record.value()));
+        var headers = line.putArray("headers");
+        record.headers()
+                .forEach(header ->
+                        headers.addObject()
+                                .put("name", header.getKey())
+                                .put("value", base64(header.getValue())));
+        out.println(line);
+    }
+
+    private static @Nullable String base64(Bytes bytes) {
+        return bytes.isNull() ? null : Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.StandardOutput;
 import proglog.VisibleText;
@@ -30,7 +33,11 @@ public final class LogCommand {
     private static final int DAMAGED = 1;
     private static final int UNREADABLE = 3;
 
-    private LogCommand() {}
+    private final BiConsumer<LogRecord, Consumer<NestedRecord>> nested;
+
+    private LogCommand(BiConsumer<LogRecord, Consumer<NestedRecord>> nested) {
+        this.nested = nested;
+    }
 
     /// Runs the command line and ends the process with its exit code.
     public static void main(String... arguments) {
@@ -39,7 +46,12 @@ public final class LogCommand {
 
     /// The command, also for use as a subcommand.
     public static CommandLine commandLine() {
-        return new CommandLine(new LogCommand())
+        return commandLine((_, _) -> {});
+    }
+
+    /// The same, whose `dump` also shows the records that `nested` finds inside a stored one.
+    public static CommandLine commandLine(BiConsumer<LogRecord, Consumer<NestedRecord>> nested) {
+        return new CommandLine(new LogCommand(nested))
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true);
     }
@@ -164,7 +176,7 @@ public final class LogCommand {
                     common.spec.commandLine(),
                     "--from %s --to %s is not a range of offsets".formatted(from, to));
         }
-        return common.run(new ReportFilter(true, records, new OffsetRange(from, to)));
+        return common.run(new ReportFilter(true, records, new OffsetRange(from, to), nested));
     }
 
     @Command(
@@ -190,6 +202,6 @@ public final class LogCommand {
                 "  proglog log verify --output json data | jq 'select(.type == \"finding\")'"
             })
     int verify(@Mixin Common common) {
-        return common.run(new ReportFilter(false, false, Verification.ALL));
+        return common.run(new ReportFilter(false, false, Verification.ALL, nested));
     }
 }

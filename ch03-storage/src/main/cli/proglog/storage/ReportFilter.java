@@ -2,6 +2,8 @@ package proglog.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 
@@ -10,7 +12,12 @@ import proglog.OffsetRange;
 /// @param frames whether it prints the frames
 /// @param values whether it prints the records with their values
 /// @param range the offsets that it prints
-record ReportFilter(boolean frames, boolean values, OffsetRange range) {
+/// @param nested passes on the records inside a stored one
+record ReportFilter(
+        boolean frames,
+        boolean values,
+        OffsetRange range,
+        BiConsumer<LogRecord, Consumer<NestedRecord>> nested) {
 
     boolean shows(Frame frame) {
         return frames

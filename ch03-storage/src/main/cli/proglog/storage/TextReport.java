@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.ProducerSequence;
@@ -62,7 +63,30 @@ final class TextReport implements Report {
         for (LogRecord record : filter.records(frame)) {
             out.println(
                     "    offset " + record.offset() + "  " + TerminalText.quote(record.value()));
+            filter.nested().accept(record, this::nested);
         }
+    }
+
+    private void nested(NestedRecord record) {
+        out.print(
+                "      message "
+                        + record.offset()
+                        + "  key "
+                        + quote(record.key())
+                        + "  value "
+                        + quote(record.value()));
+        record.headers()
+                .forEach(header ->
+                        out.print(
+                                "  "
+                                        + quote(Bytes.utf8(header.getKey()))
+                                        + "="
+                                        + quote(header.getValue())));
+        out.println();
+    }
+
+    private static String quote(Bytes bytes) {
+        return bytes.isNull() ? "null" : TerminalText.quote(bytes);
     }
 
     private static String contents(Frame frame) {

@@ -28,7 +28,7 @@ public final class BatchView {
 
     /// The view of `command`; empty if that is no batch.
     public static Optional<BatchView> of(Bytes command) {
-        byte kind = command.isEmpty() ? 0 : command.byteAt(0);
+        byte kind = command.length() <= BatchCommand.LENGTHS ? 0 : command.byteAt(0);
         return kind == BatchCommand.VERSION || kind == BatchCommand.PACKED
                 ? Optional.of(new BatchView(command))
                 : Optional.empty();

@@ -15,6 +15,7 @@ import proglog.grpc.CommandLines;
 import proglog.grpc.HealthCommand;
 import proglog.grpc.OffsetsCommand;
 import proglog.grpc.ProduceCommand;
+import proglog.named.StoppedLogs;
 import proglog.security.CertsCommand;
 import proglog.storage.LogCommand;
 
@@ -124,7 +125,8 @@ public final class Main {
                 "log",
                 () ->
                         NamedLogCommands.addTo(
-                                LogCommand.commandLine().setCommandName("log"), context));
+                                LogCommand.commandLine(StoppedLogs::unpack).setCommandName("log"),
+                                context));
         commands.put("init", () -> InitCommand.commandLine(context));
         commands.put("serve", ServeCommand::commandLine);
         commands.put("config", ConfigCommand::commandLine);

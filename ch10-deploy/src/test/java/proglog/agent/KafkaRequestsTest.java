@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,6 +37,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
+import proglog.named.StoppedLogs;
+import proglog.storage.LogCommand;
 
 /// Single requests to Kafka's port. They follow no change of leader, so the cluster has one node.
 @Tag("seconds")
@@ -122,6 +126,17 @@ final class KafkaRequestsTest {
         }
         assertThat(TestLogs.values(log)).containsExactly("a", "b", "c", "x", "y", "a", "b", "c");
         assertThat(log.read(6).message()).isEqualTo(Message.of("b"));
+        assertThat(dump(topic, "text")).contains("message 6  key null  value \"b\"");
+        assertThat(dump(topic, "json")).contains("\"offset\":6,\"key\":null,\"value\":\"Yg==\"");
+    }
+
+    private String dump(String topic, String format) {
+        Path files = agents.replicaLog("a", root.logs().describe(topic).getId());
+        StringWriter out = new StringWriter();
+        LogCommand.commandLine(StoppedLogs::unpack)
+                .setOut(new PrintWriter(out))
+                .execute("dump", "--records", "--output", format, files.toString());
+        return out.toString();
     }
 
     @Test

@@ -175,6 +175,11 @@ final class TestAgents implements AutoCloseable {
         running.values().remove(agent);
     }
 
+    /// The Raft log of the named log `id` on `node`.
+    Path replicaLog(String node, long id) {
+        return folder.resolve("node-%s/logs/%016x/log".formatted(node, id));
+    }
+
     Path certificates() {
         return certificates.folder();
     }

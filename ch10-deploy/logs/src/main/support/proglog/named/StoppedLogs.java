@@ -5,11 +5,17 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import proglog.Bytes;
+import proglog.LogRecord;
+import proglog.consensus.BatchView;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.jraft.Relocation;
+import proglog.loadbalance.Message;
 import proglog.named.v1.Change;
 import proglog.named.v1.Reseed;
+import proglog.storage.NestedRecord;
 
 /// The named logs in the data directory of a node that is not running. Immutable.
 ///
@@ -62,6 +68,32 @@ public record StoppedLogs(ConsensusConfig node) {
                             .filter(node -> ReplicaFiles.of(node.directory(), id).hasLog())
                             .map(node -> ReplicaContext.config(node, id))
                             .toList());
+        }
+    }
+
+    /// Passes on the records of the Kafka batch in `stored`, which is from the files of any log.
+    public static void unpack(LogRecord stored, Consumer<NestedRecord> records) {
+        JRaftGroups.entry(stored)
+                .ifPresent(entry ->
+                        BatchView.of(entry.command())
+                                .filter(batch ->
+                                        batch.isPacked()
+                                                && batch.count() == entry.records()
+                                                && batch.first().byteAt(0) == 0)
+                                .ifPresent(batch -> unpack(batch, entry.firstOffset(), records)));
+    }
+
+    private static void unpack(BatchView batch, long first, Consumer<NestedRecord> records) {
+        for (int done = 0; done < batch.count(); ) {
+            for (Bytes envelope : KafkaBatch.unpack(batch.first(), done)) {
+                Message message = Message.ofEnvelope(envelope);
+                records.accept(
+                        new NestedRecord(
+                                first + done++,
+                                message.key().orElse(Bytes.NULL),
+                                message.value(),
+                                message.headers()));
+            }
         }
     }
 }

@@ -2,10 +2,13 @@ package proglog.consensus.jraft;
 
 import java.util.Optional;
 import java.util.function.LongFunction;
+import proglog.CommitLogException;
+import proglog.LogRecord;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
+import proglog.consensus.StoredEntry;
 
 /// The further Raft groups of a node, of which there may be dozens. For many threads.
 ///
@@ -61,5 +64,14 @@ public final class JRaftGroups {
     /// @param group what an [#engine] has started
     public static void standForElection(Consensus<?> group, long term) {
         ((JRaftConsensus<?>) group).standForElection(term);
+    }
+
+    /// The entry that a `record` in the files of a Raft log holds; empty if it holds none.
+    public static Optional<StoredEntry> entry(LogRecord record) {
+        try {
+            return Optional.of(RaftEntry.decode(record.offset(), record.value()).stored());
+        } catch (CommitLogException _) {
+            return Optional.empty();
+        }
     }
 }
