@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,7 @@ import proglog.Background;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
+import proglog.logs.v1.LogInfo;
 import proglog.security.CertsCommand;
 
 /// Kafka's port in one cluster of three nodes, without faults.
@@ -118,6 +122,29 @@ final class KafkaPortTest {
 
     private static void assertFails(Future<?> call, Class<? extends Throwable> type, String words) {
         assertThatThrownBy(call::get).cause().isInstanceOf(type).hasMessageContaining(words);
+    }
+
+    @Test
+    void fetchesABatchThatIsCorruptOnTheLeaderFromAnotherReplica() throws Exception {
+        create(1);
+        String value = "pen ".repeat(200_000); // more than a replica caches
+        try (var producer = kafka.producer("root");
+                var consumer = kafka.consumer("root")) {
+            producer.send(new ProducerRecord<>("orders", value)).get();
+            LogInfo log = root.logs().describe("orders");
+            Path store =
+                    agents.replicaLog(log.getLeader(), log.getId())
+                            .resolve("00000000000000000001.store");
+            Background.until(() ->
+                    root.logs().describe("orders").getCopiesList().stream()
+                            .allMatch(replica -> replica.getNext() == 1));
+            try (FileChannel file = FileChannel.open(store, StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.allocate(1), value.length() / 2);
+            }
+            consumer.assign(List.of(FIRST));
+
+            assertThat(TestKafka.take(consumer, 1).getFirst().value()).isEqualTo(value);
+        }
     }
 
     @Test

@@ -129,6 +129,8 @@ final class OtherClientsTest {
                                 .result())
                 .contains("kafka-clients-" + version)
                 .endsWith("none\ngzip\nsnappy\nlz4\nzstd\ncommitted 5\n");
+        assertThat(run(PROGLOG, "consume", "--log", "java-" + version))
+                .isEqualTo("none\ngzip\nsnappy\nlz4\nzstd\n");
     }
 
     @Test
