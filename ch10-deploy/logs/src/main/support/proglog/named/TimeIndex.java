@@ -11,8 +11,8 @@ import proglog.OffsetRange;
 /// Says where in a log the records with a timestamp from some time on may be. Producers choose the
 /// timestamps, so they have no order. For many threads.
 ///
-/// It cuts the log into spans, each with its greatest timestamp. To stay small, it joins the two
-/// smallest neighbours: a search reads about a thousandth of the log.
+/// It cuts the log into spans, each with its greatest timestamp. To stay small, it joins small
+/// neighbours: a search reads about a thousandth of the log.
 final class TimeIndex {
 
     private static final int MAX_SPANS = 2048;
@@ -54,15 +54,14 @@ final class TimeIndex {
         if (spans.removeIf(span -> span.lastIndex() < kept)) {
             return;
         }
-        int smallest = 0;
-        for (int i = 1; i < spans.size() - 1; i++) {
-            smallest = bytesOfTwo(i) < bytesOfTwo(smallest) ? i : smallest;
+        // At least one pair is no larger than the average pair, and usually many are.
+        long most = 2 * spans.stream().mapToLong(Span::bytes).sum() / MAX_SPANS;
+        List<Span> before = List.copyOf(spans);
+        spans.clear();
+        for (Span span : before) {
+            boolean fits = !spans.isEmpty() && spans.getLast().bytes() + span.bytes() <= most;
+            spans.add(fits ? spans.removeLast().join(span) : span);
         }
-        spans.set(smallest, spans.get(smallest).join(spans.remove(smallest + 1)));
-    }
-
-    private long bytesOfTwo(int first) {
-        return spans.get(first).bytes() + spans.get(first + 1).bytes();
     }
 
     /// The parts of the log that have a timestamp of `millis` or later, in order.
