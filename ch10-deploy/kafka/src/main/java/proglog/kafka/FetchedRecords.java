@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -156,12 +157,12 @@ final class FetchedRecords implements BaseRecords {
 
     /// Copies the batches, each with its offset and with the log's epoch, which a consumer keeps
     /// with its position. A batch's checksum covers neither.
-    void writeTo(ByteBuffer target) {
+    void writeTo(ByteBuf target) {
         for (Piece batch : batches) {
-            int start = target.position();
-            target.put(batch.bytes().duplicate())
-                    .putLong(start, batch.offset())
-                    .putInt(start + Records.LOG_OVERHEAD, epoch);
+            int start = target.writerIndex();
+            target.writeBytes(batch.bytes().duplicate())
+                    .setLong(start, batch.offset())
+                    .setInt(start + Records.LOG_OVERHEAD, epoch);
         }
     }
 

@@ -10,7 +10,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
-import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
@@ -45,25 +44,14 @@ final class Wire {
         ObjectSerializationCache cache = new ObjectSerializationCache();
         int length =
                 header.data().size(cache, header.headerVersion()) + answer.size(cache, version);
-        // On the heap: the JDK's TLS would copy it there.
-        ByteBuf frame = memory.heapBuffer(Integer.BYTES + length).writeInt(length);
+        ResponseFrame out = ResponseFrame.allocate(memory, Integer.BYTES + length);
         try {
-            ByteBufferAccessor out =
-                    new ByteBufferAccessor(frame.nioBuffer(Integer.BYTES, length)) {
-                        @Override
-                        public void writeRecords(BaseRecords records) {
-                            if (records instanceof FetchedRecords fetched) {
-                                fetched.writeTo(buffer());
-                            } else {
-                                super.writeRecords(records);
-                            }
-                        }
-                    };
+            out.writeInt(length);
             header.data().write(out, cache, header.headerVersion());
             answer.write(out, cache, version);
-            return frame.writerIndex(Integer.BYTES + length);
+            return out.bytes();
         } catch (RuntimeException failure) {
-            frame.release();
+            out.bytes().release();
             throw failure;
         }
     }
