@@ -22,6 +22,7 @@ import proglog.storage.SegmentInfo;
 final class EntrySearch {
 
     private static final int MAX_STARTS = 65_536;
+    private static final int NEWEST = 8;
 
     /// The first header of a segment. It counts only in the epoch in which it was read.
     private record Start(long epoch, EntryHeader header) {}
@@ -36,7 +37,23 @@ final class EntrySearch {
     /// The index of the entry that has the record at `offset`, or will have it. It may fail with
     /// [CorruptLogException] if that entry is damaged.
     long indexOf(long offset) {
-        return despiteRetention(() -> byHeaders(offset).orElseGet(() -> byEntries(offset)));
+        return despiteRetention(() ->
+                amongNewest(offset).or(() -> byHeaders(offset)).orElseGet(() -> byEntries(offset)));
+    }
+
+    // A consumer that keeps up asks for one of the last entries, which are in memory.
+    private Optional<Long> amongNewest(long offset) {
+        long next = log.nextIndex();
+        for (long index = next - 1; index >= Math.max(1, next - NEWEST); index--) {
+            if (log.newest(index)
+                    .map(RaftEntry::header)
+                    .filter(header ->
+                            header.firstOffset() <= offset && offset < header.nextOffset())
+                    .isPresent()) {
+                return Optional.of(index).filter(found -> found >= log.firstIndex());
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Long> byHeaders(long offset) {
