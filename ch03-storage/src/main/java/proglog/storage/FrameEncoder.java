@@ -1,8 +1,7 @@
 package proglog.storage;
 
 import java.io.IOException;
-import java.lang.ref.SoftReference;
-import java.nio.ByteBuffer;
+import java.util.Optional;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.ProducerSequence;
@@ -11,22 +10,19 @@ import proglog.Task;
 /// Packs the records of a group of appends into frames and writes them to a segment. For one thread
 /// at a time.
 ///
-/// Reuses its buffers, so it allocates nothing per record. Batches without a [ProducerSequence]
+/// Borrows its buffers, so it allocates nothing per record. Batches without a [ProducerSequence]
 /// share frames: they are written, synced and acknowledged together.
 final class FrameEncoder {
 
-    private static final int BUFFER_BYTES = 256 * 1024;
-    private static final int MAX_KEPT_BYTES = 1536 * 1024; // a batch of a MiB as one record fits
+    private static final byte[] NO_BUFFER = {};
     private static final int CLOSED = -1;
 
-    private final ByteBuffer outgoing = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final Checksum checksum;
     private Segment segment;
     private long timeMillis;
     private long synced;
-    private final byte[] standardBuffer = new byte[BUFFER_BYTES];
-    private SoftReference<byte[]> large = new SoftReference<>(null); // a node may have many logs
-    private byte[] buffer = standardBuffer;
+    private Optional<WriteBuffers> borrowed = Optional.empty(); // until a group is finished
+    private byte[] buffer = NO_BUFFER;
     private int end; // of the frames in the buffer
     private int frame = CLOSED; // where the open frame begins in the buffer
     private int count; // records in the open frame
@@ -46,7 +42,7 @@ final class FrameEncoder {
         this.synced = segment.store().synced();
         this.position = segment.store().size();
         this.next = segment.next();
-        this.buffer = standardBuffer;
+        this.buffer = buffers().array(0);
         this.end = 0;
         this.frame = CLOSED;
     }
@@ -98,7 +94,9 @@ final class FrameEncoder {
             closeFrame(0);
         }
         write(end);
-        buffer = standardBuffer;
+        buffers().release();
+        borrowed = Optional.empty();
+        buffer = NO_BUFFER;
     }
 
     /// Writes a frame without records at the end of the segment, which must be synced.
@@ -156,32 +154,21 @@ final class FrameEncoder {
         int open = isOpen() ? end - frame : 0;
         write(end - open);
         byte[] from = buffer;
-        buffer = bufferOf(open + bytes);
+        buffer = open + bytes <= from.length ? from : buffers().array(open + bytes);
         System.arraycopy(from, isOpen() ? frame : 0, buffer, 0, open);
         frame = isOpen() ? 0 : CLOSED;
         end = open;
     }
 
-    private byte[] bufferOf(int bytes) {
-        if (bytes > MAX_KEPT_BYTES) {
-            return new byte[bytes];
+    private WriteBuffers buffers() {
+        if (borrowed.isEmpty()) {
+            borrowed = Optional.of(WriteBuffers.borrow());
         }
-        if (bytes <= buffer.length) {
-            return buffer;
-        }
-        byte[] kept = large.get();
-        if (kept == null) {
-            kept = new byte[MAX_KEPT_BYTES];
-            large = new SoftReference<>(kept);
-        }
-        return kept;
+        return borrowed.get();
     }
 
     private void write(int bytes) throws IOException {
-        for (int written = 0; written < bytes; written += outgoing.limit()) {
-            outgoing.clear().put(buffer, written, Math.min(BUFFER_BYTES, bytes - written)).flip();
-            segment.store().append(outgoing);
-        }
+        buffers().write(buffer, bytes, segment.store());
         position += bytes;
         end -= bytes;
     }
