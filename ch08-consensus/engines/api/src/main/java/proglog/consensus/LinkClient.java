@@ -110,6 +110,14 @@ final class LinkClient implements AutoCloseable {
         }
     }
 
+    /// Ends the open link. The next use opens another.
+    void abandon() {
+        SharedLink now = shared;
+        if (now != null) {
+            now.close();
+        }
+    }
+
     @Override
     public void close() {
         isClosed = true;

@@ -169,6 +169,7 @@ final class PeerConnection extends Channel {
         heardNanos = System.nanoTime(); // the next connection gets the same time
         missing("it does not answer");
         channel.enterIdle();
+        links.abandon();
     }
 
     @Override

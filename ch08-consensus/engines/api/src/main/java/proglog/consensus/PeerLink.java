@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -59,8 +60,18 @@ public final class PeerLink implements AutoCloseable {
 
     /// Sends `frame`, whose bytes must not change until it is answered or the link is closed.
     public void send(Frame frame) {
+        send(frame, Optional.empty());
+    }
+
+    /// The same, but a task of `writer` writes the frame, in one write with the frames that any
+    /// group has sent by then.
+    public void send(Frame frame, Executor writer) {
+        send(frame, Optional.of(writer));
+    }
+
+    private void send(Frame frame, Optional<Executor> writer) {
         ByteBuffer beginning = LinkFrames.beginning(frame);
-        sending.execute(() -> send(beginning, frame.data().duplicate()));
+        sending.execute(() -> transmit(beginning, frame.data().duplicate(), writer));
     }
 
     // So that a test can hold frames back.
@@ -68,12 +79,18 @@ public final class PeerLink implements AutoCloseable {
         sending = executor;
     }
 
-    private void send(ByteBuffer beginning, ByteBuffer data) {
+    private void transmit(ByteBuffer beginning, ByteBuffer data, Optional<Executor> writer) {
         try {
             if (!isClosed) {
-                socket.send(beginning, data);
+                socket.queue(this, beginning, data);
+                if (writer.isPresent()) {
+                    socket.writeOn(writer.get());
+                } else {
+                    socket.write();
+                }
             }
         } catch (IOException _) {
+            socket.abort();
             close();
         }
     }

@@ -55,9 +55,10 @@ final class SharedLink {
         if (found != null && !found.link().equals(link)) {
             return; // it has left before
         }
-        if (group.equals(Groups.NONE) || (found != null && socket.hasBacklog())) {
+        if (group.equals(Groups.NONE)) {
             close();
         } else if (found != null && attached.remove(group, found)) {
+            socket.release(link);
             found.receiver().closed(new IOException("the group has left the link"));
         }
     }
@@ -95,10 +96,6 @@ final class SharedLink {
     }
 
     void close() {
-        try {
-            socket.close();
-        } catch (IOException _) {
-            // The socket counts as closed nevertheless.
-        }
+        socket.abort();
     }
 }

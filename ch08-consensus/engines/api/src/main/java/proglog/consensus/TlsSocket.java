@@ -17,7 +17,8 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -31,11 +32,12 @@ import jdk.net.ExtendedSocketOptions;
 /// waits.
 final class TlsSocket implements Closeable {
 
-    /// The most buffers that the backlog holds. Their bytes are the senders' to bound.
+    /// The most messages that the backlog holds. Their bytes are the senders' to bound.
     static final int MAX_BACKLOG = 8_192;
 
     private static final int BUFFER_BYTES = 256 * 1024;
-    private static final int BUFFERS_AT_ONCE = 16;
+    private static final int BUFFERS_AT_ONCE = 64;
+    private static final long STUCK_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final SocketChannel socket;
     private final SSLEngine tls;
@@ -49,7 +51,9 @@ final class TlsSocket implements Closeable {
     private boolean isDrained; // the last read took all that the socket had
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final ArrayDeque<ByteBuffer> backlog = new ArrayDeque<>(); // guarded by lock
+    private final Backlog backlog = new Backlog(); // guarded by lock
+    private final AtomicBoolean isWriteDue = new AtomicBoolean();
+    private long writtenNanos = System.nanoTime(); // of the last progress; guarded by lock
     private final ByteBuffer encrypted = ByteBuffer.allocate(BUFFER_BYTES); // guarded by lock
     // For an array, the JDK would keep native memory of this size in every thread that sends.
     private final ByteBuffer unsent = ByteBuffer.allocateDirect(BUFFER_BYTES).flip(); // the same
@@ -95,21 +99,41 @@ final class TlsSocket implements Closeable {
 
     /// Sends `parts` one after the other. They must not change afterwards.
     void send(ByteBuffer... parts) throws IOException {
+        queue(this, parts);
+        write();
+    }
+
+    /// Adds a message of `sender` to the [Backlog], for the next write.
+    void queue(Object sender, ByteBuffer... parts) throws IOException {
         lock.lock();
         try {
-            if (backlog.size() + parts.length > MAX_BACKLOG) {
+            if (backlog.size() >= MAX_BACKLOG) {
                 throw new IOException("the other end does not read");
             }
-            for (ByteBuffer part : parts) {
-                if (part.hasRemaining()) {
-                    backlog.add(part);
-                }
-            }
-            if (!isBehind) {
-                flush();
-            }
+            backlog.add(sender, parts);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// Writes the backlog, unless the socket is full.
+    void write() throws IOException {
+        if (!isBehind) {
+            flush();
+        }
+    }
+
+    /// Lets `writer` write all that is queued by then. A failure closes the socket.
+    void writeOn(Executor writer) {
+        if (!isWriteDue.getAndSet(true)) {
+            writer.execute(() -> {
+                isWriteDue.set(false);
+                try {
+                    write();
+                } catch (IOException _) {
+                    abort();
+                }
+            });
         }
     }
 
@@ -133,27 +157,21 @@ final class TlsSocket implements Closeable {
     }
 
     private boolean isWritten() throws IOException {
-        if (unsent.hasRemaining()) {
-            socket.write(unsent);
+        if (unsent.hasRemaining() && socket.write(unsent) > 0) {
+            writtenNanos = System.nanoTime();
         }
         return !unsent.hasRemaining();
     }
 
     private void encrypt() throws IOException {
-        ByteBuffer[] parts = new ByteBuffer[Math.min(backlog.size(), BUFFERS_AT_ONCE)];
-        var oldest = backlog.iterator();
-        for (int i = 0; i < parts.length; i++) {
-            parts[i] = oldest.next();
-        }
+        ByteBuffer[] parts = backlog.front(BUFFERS_AT_ONCE);
         encrypted.clear();
         do {
             check(tls.wrap(parts, encrypted));
         } while (parts.length > 0
                 && parts[parts.length - 1].hasRemaining()
                 && encrypted.remaining() >= recordBytes);
-        while (!backlog.isEmpty() && !backlog.element().hasRemaining()) {
-            backlog.remove();
-        }
+        backlog.advance();
         unsent.clear().put(encrypted.flip()).flip();
     }
 
@@ -249,13 +267,25 @@ final class TlsSocket implements Closeable {
         }
     }
 
-    /// Whether a sender's buffer is still in use.
-    boolean hasBacklog() {
+    /// Uses no buffer of `sender` any more. Closes a socket that has taken no byte for seconds.
+    void release(Object sender) {
         lock.lock();
         try {
-            return !backlog.isEmpty();
+            if (isBehind && System.nanoTime() - writtenNanos > STUCK_NANOS) {
+                abort();
+            }
+            backlog.release(sender);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// As [#close], but it cannot fail.
+    void abort() {
+        try {
+            close();
+        } catch (IOException _) {
+            // The socket counts as closed nevertheless.
         }
     }
 

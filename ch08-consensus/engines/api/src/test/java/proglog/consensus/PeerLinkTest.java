@@ -140,12 +140,26 @@ final class PeerLinkTest {
     }
 
     @Test
+    void framesThatWaitForAWriterShareItsTask() throws IOException {
+        End here = link(closed(ours.network("ours")));
+        List<PeerLink.Frame> sent = List.of(frame(1), frame(2), frame(3));
+        List<Runnable> writes = new ArrayList<>();
+
+        sent.forEach(frame -> here.link.send(frame, writes::add));
+        assertThat(writes).hasSize(1);
+        writes.getFirst().run();
+
+        Background.until(() -> here.frames.size() == sent.size());
+        assertThat(here.frames).isEqualTo(sent);
+    }
+
+    @Test
     void aBacklogHasABound() throws IOException {
         End here = link(closed(ours.network("ours")));
         reading = new CompletableFuture<>();
         PeerLink.Frame frame = frame(MIB);
 
-        for (int i = 0; i < TlsSocket.MAX_BACKLOG; i++) {
+        for (int i = 0; i < 2 * TlsSocket.MAX_BACKLOG; i++) {
             here.link.send(frame);
         }
 

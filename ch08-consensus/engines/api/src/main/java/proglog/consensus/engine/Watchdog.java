@@ -1,10 +1,12 @@
 package proglog.consensus.engine;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.consensus.ConsensusStats;
@@ -24,9 +26,9 @@ import proglog.consensus.ConsensusStats;
 /// The node recovers when the symptom ends before. A node that does not lead never fails while its
 /// disk hangs, because a restart would not help.
 ///
-/// One thread asks the engine, and may wait for its locks for ever. Another one judges, and takes
-/// no lock and writes to no file. It counts its own looks and reads no clock, so a pause of the
-/// whole process is no symptom.
+/// A pool's thread asks the engine, and may wait for its locks for ever. One thread judges for all
+/// engines of the process, and takes no lock of theirs and writes to no file. It counts its own
+/// looks, so a pause of the whole process is no symptom.
 public final class Watchdog implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(Watchdog.class);
@@ -36,6 +38,12 @@ public final class Watchdog implements AutoCloseable {
     private static final int OBSTACLE_LOOKS = 3 * LOOKS_PER_TIMEOUT;
     private static final int ISOLATION_LOOKS = 5 * LOOKS_PER_TIMEOUT;
     private static final int FATAL_LOOKS = 15 * LOOKS_PER_TIMEOUT;
+
+    // Not virtual threads: a disk that hangs can hold all of their carriers.
+    private static final ScheduledExecutorService JUDGE =
+            Executors.newSingleThreadScheduledExecutor(work -> thread("raft-watchdog", work));
+    private static final Executor HELPERS =
+            Executors.newCachedThreadPool(work -> thread("raft-watchdog-ask", work));
 
     /// The node that is guarded.
     public interface Guarded {
@@ -73,7 +81,8 @@ public final class Watchdog implements AutoCloseable {
     private final Duration period;
     private final CommitProgress progress = new CommitProgress();
     private final AtomicBoolean hasAdvanced = new AtomicBoolean();
-    private final List<Thread> threads;
+    private final AtomicBoolean isAsking = new AtomicBoolean();
+    private volatile Executor helpers = Runnable::run; // for all that may wait; set by start
     private long diskLooks; // for which the disk has stood still; by the judging thread
     private long engineLooks; // for which the engine has not advanced; by the judging thread
     private volatile Optional<String> obstacle = Optional.empty(); // by the judging thread
@@ -86,11 +95,6 @@ public final class Watchdog implements AutoCloseable {
         this.period =
                 (electionTimeout.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : electionTimeout)
                         .dividedBy(LOOKS_PER_TIMEOUT);
-        // Not virtual threads: a disk that hangs can hold all of their carriers.
-        this.threads =
-                List.of(
-                        thread("raft-watchdog-ask", () -> repeat(this::ask)),
-                        thread("raft-watchdog", () -> repeat(this::judge)));
     }
 
     private static Thread thread(String name, Runnable work) {
@@ -99,18 +103,44 @@ public final class Watchdog implements AutoCloseable {
 
     /// Starts to watch, once.
     public void start() {
-        threads.forEach(Thread::start);
+        start(HELPERS);
     }
 
-    private void repeat(Runnable look) {
-        LockSupport.parkNanos(period.toNanos());
-        while (!isClosed) {
-            try {
-                look.run();
-            } catch (RuntimeException failure) { // if it lasts, the engine does not advance
-                logger.debug("the watchdog could not look at the node", failure);
-            }
-            LockSupport.parkNanos(period.toNanos());
+    /// The same, with `pool` for all that may wait. A task that waits must not hold up the others.
+    public void start(Executor pool) {
+        helpers = pool;
+        lookLater();
+    }
+
+    // All watchdogs look at the same moments, so that they share a wake-up.
+    private void lookLater() {
+        long nanos = period.toNanos();
+        var _ =
+                JUDGE.schedule(
+                        this::look,
+                        nanos - Math.floorMod(System.nanoTime(), nanos),
+                        TimeUnit.NANOSECONDS);
+    }
+
+    private void look() {
+        if (isClosed) {
+            return;
+        }
+        lookLater();
+        attempt(this::judge);
+        if (isAsking.compareAndSet(false, true)) {
+            helpers.execute(() -> {
+                attempt(this::ask);
+                isAsking.set(false);
+            });
+        }
+    }
+
+    private static void attempt(Runnable look) {
+        try {
+            look.run();
+        } catch (RuntimeException failure) { // if it lasts, the engine does not advance
+            logger.debug("the watchdog could not look at the node", failure);
         }
     }
 
@@ -136,7 +166,8 @@ public final class Watchdog implements AutoCloseable {
         Duration stuck = period.multipliedBy(engineLooks);
         if (engineLooks >= FATAL_LOOKS && stuck.compareTo(MIN_FATAL) >= 0) {
             isClosed = true;
-            node.fail("%s, for %s s".formatted(symptom(), stuck.toSeconds()));
+            String reason = "%s, for %s s".formatted(symptom(), stuck.toSeconds());
+            helpers.execute(() -> node.fail(reason));
         }
     }
 
@@ -151,13 +182,10 @@ public final class Watchdog implements AutoCloseable {
     private void change(Optional<String> next) {
         if (!next.equals(obstacle)) {
             obstacle = next;
-            thread(
-                            "raft-watchdog-log",
-                            () ->
-                                    next.ifPresentOrElse(
-                                            why -> logger.warn("this node stands still: {}", why),
-                                            () -> logger.info("this node advances again")))
-                    .start();
+            helpers.execute(() ->
+                    next.ifPresentOrElse(
+                            why -> logger.warn("this node stands still: {}", why),
+                            () -> logger.info("this node advances again")));
         }
     }
 
@@ -171,10 +199,9 @@ public final class Watchdog implements AutoCloseable {
         return isIsolated;
     }
 
-    /// Stops watching. It does not wait for its threads, one of which may be stuck.
+    /// Stops watching. It does not wait for a look, which may be stuck.
     @Override
     public void close() {
         isClosed = true;
-        threads.forEach(LockSupport::unpark);
     }
 }
