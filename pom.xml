@@ -362,6 +362,12 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <!-- the version that JRaft uses; PooledQueue reads its fields -->
+      <dependency>
+        <groupId>com.lmax</groupId>
+        <artifactId>disruptor</artifactId>
+        <version>3.3.7</version>
+      </dependency>
       <!-- Kryo 4.0.2 stays although vulnerability lists name it: .github/SECURITY.md says why. -->
       <dependency>
         <groupId>org.apache.commons</groupId>

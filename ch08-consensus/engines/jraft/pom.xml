@@ -31,6 +31,10 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.lmax</groupId>
+      <artifactId>disruptor</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch01-http-log</artifactId>
     </dependency>

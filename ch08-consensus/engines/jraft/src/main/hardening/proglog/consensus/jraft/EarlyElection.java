@@ -1,13 +1,12 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.core.State;
-import com.alipay.sofa.jraft.rpc.Connection;
-import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import java.util.Optional;
 
 /// Begins an election before the time-out, by the request with which a leader hands over.
-final class EarlyElection implements RpcContext {
+final class EarlyElection {
 
     private EarlyElection() {}
 
@@ -42,19 +41,7 @@ final class EarlyElection implements RpcContext {
         var _ =
                 raft.node()
                         .handleTimeoutNowRequest(
-                                request, new RpcRequestClosure(new EarlyElection()));
-    }
-
-    @Override
-    public void sendResponse(Object answer) {}
-
-    @Override
-    public Connection getConnection() {
-        throw new UnsupportedOperationException("the request came from this node");
-    }
-
-    @Override
-    public String getRemoteAddress() {
-        return "this node";
+                                request,
+                                new RpcRequestClosure(new Responder(_ -> {}, Optional.empty())));
     }
 }

@@ -3,7 +3,11 @@ package proglog.consensus.jraft;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +24,11 @@ final class LockedNode extends NodeImpl {
     private static final Logger logger = LoggerFactory.getLogger(LockedNode.class);
     private static final long READ_MILLIS = 200;
     private static final long CHANGE_MILLIS = 5_000;
+    private static final ScopedValue<Boolean> CONFIRMING_READ = ScopedValue.newInstance();
 
     private volatile Configuration voters = new Configuration(); // any thread may replace it
+
+    private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
 
     LockedNode(String group, PeerId self) {
         super(group, self);
@@ -53,6 +60,40 @@ final class LockedNode extends NodeImpl {
         return with(writeLock, CHANGE_MILLIS, change);
     }
 
+    /// Runs `change` under the lock, if that is free now and the node follows a leader. Returns
+    /// whether it has run.
+    boolean tryAsFollower(Runnable change) {
+        if (!writeLock.tryLock()) {
+            return false;
+        }
+        try {
+            boolean follows = getNodeState() == State.STATE_FOLLOWER && getLeaderId() != null;
+            if (follows) {
+                change.run();
+            }
+            return follows;
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    @Override
+    public void handleReadIndexRequest(
+            ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+        ScopedValue.where(CONFIRMING_READ, true)
+                .run(() -> super.handleReadIndexRequest(request, done));
+    }
+
+    /// Whether a reader waits for the heartbeats that this thread sends.
+    static boolean isConfirmingRead() {
+        return CONFIRMING_READ.isBound();
+    }
+
+    /// Lets [GroupThreads] do the work of the node's own threads; after the start.
+    void shareThreads() {
+        afterStop = PooledQueue.replaceThreadsOf(this);
+    }
+
     /// Shuts the node down, and waits for that until `timeout`. A node that is stuck is left
     /// behind, and gets no more requests.
     void stop(Duration timeout) {
@@ -65,6 +106,7 @@ final class LockedNode extends NodeImpl {
             Thread.currentThread().interrupt();
         }
         NodeManager.getInstance().remove(this);
+        afterStop.run();
     }
 
     private void stop() {

@@ -53,7 +53,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     /// The engine of the node that `config` describes, in the cluster of `network`. It registers
     /// its services there.
     public static Engine engine(ConsensusConfig config, PeerNetwork network) {
-        return engine(config, network, GroupResources.own(config));
+        return engine(config, network, GroupResources.own(config, Optional.of(network)));
     }
 
     static Engine engine(ConsensusConfig config, PeerNetwork network, GroupResources resources) {

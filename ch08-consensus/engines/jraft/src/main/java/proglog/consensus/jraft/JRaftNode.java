@@ -84,7 +84,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                         options.getRaftOptions().getDisruptorBufferSize());
         this.commitNotifier =
                 new CommitIndexNotifier(
-                        pending::isQuiet, this::sendCommitIndex, SharedTimer::after);
+                        pending::isQuiet,
+                        () -> ReadIndexRequests.sendCommitIndex(node),
+                        resources.commitTimer());
         this.connections = new VoterConnections(network, node);
         this.log = log;
         log.retry().limitBy(options.resources().quota());
@@ -94,7 +96,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.failure = new NodeFailure(this, config.directory());
         this.conflicts = new Conflicts(log, mark, votes::getTerm, failure::conflict);
         options.isolation(new Isolation(this::isIsolated, this::obstacle));
-        this.server = PeerRpcServer.create(log, this::refusal);
+        this.server = new PeerRpcServer(node, log, resources, this::refusal);
         this.nodeDirectory = new NodeDirectory(config.founders());
         this.leadership = new LeadershipTracker(nodeDirectory);
         this.errors = new JRaftErrors(config.self().name(), leadership);
@@ -123,10 +125,13 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                         InstantSource.system(),
                         config.disk());
         try {
-            if (resources.isShared()) {
-                log.cacheLittle();
-            }
             StartCheck.requireSound(config.directory(), log);
+            if (resources.isShared()) {
+                log.tail().shrink();
+                if (log.nextIndex() > log.firstIndex()) {
+                    log.tail().add(log.entry(log.nextIndex() - 1)); // each heartbeat needs its term
+                }
+            }
             JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
@@ -139,8 +144,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                             self.getEndpoint(),
                             opened.snapshotLinks,
                             opened.conflicts));
-            network.serve(opened.server);
-            network.serveLinks(link -> InboundLink.begin(opened.server, link, node.getGroupId()));
+            opened.server.serveOn(network);
             return opened;
         } catch (IOException | RuntimeException e) {
             log.close();
@@ -175,12 +179,15 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             throw new IOException(
                     "Raft does not start: " + failure().getNow("its own messages say why"));
         }
+        if (isShared) {
+            node.shareThreads();
+        }
     }
 
     /// Starts `guard`, which this node heeds and closes.
     void guard(Watchdog guard) {
         watchdog = Optional.of(guard);
-        guard.start();
+        guard.start(GroupThreads.UPKEEP);
     }
 
     /// Why this node stores nothing now; empty while it does.
@@ -267,13 +274,6 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private void cannotSend(CorruptLogException damage) {
         logger.error("a snapshot cannot be sent: {}", damage.getMessage());
         yieldLeadership();
-    }
-
-    private void sendCommitIndex() {
-        // It needs the node's lock, whose holder may wait for the disk.
-        Thread.ofVirtual()
-                .name("raft-commit-index")
-                .start(() -> ReadIndexRequests.sendCommitIndex(node));
     }
 
     @Override

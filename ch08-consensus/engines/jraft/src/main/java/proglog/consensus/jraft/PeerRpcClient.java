@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -36,10 +35,10 @@ final class PeerRpcClient implements RpcClient {
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final FollowerProgress progress = new FollowerProgress();
     private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
-    private final Future<?> sweeper =
+    private final Runnable stopSweeping =
             SharedTimer.every(Duration.ofMillis(SWEEP_MILLIS), this::sweep);
     private volatile Optional<PeerNetwork> network = Optional.empty(); // set once, by init
-    private volatile Optional<CatchUpThrottle> throttle = Optional.empty(); // the same
+    private volatile Optional<GroupResources> resources = Optional.empty(); // the same
     private volatile Optional<RaftLog> log = Optional.empty(); // the same
     private volatile boolean isShared; // the same
     private volatile Isolation isolation = Isolation.NONE; // set once, by init
@@ -48,7 +47,7 @@ final class PeerRpcClient implements RpcClient {
     @Override
     public boolean init(RpcOptions options) {
         network = Optional.of(((JRaftOptions) options).network());
-        throttle = Optional.of(((JRaftOptions) options).resources().throttle());
+        resources = Optional.of(((JRaftOptions) options).resources());
         log = Optional.of(((JRaftOptions) options).log());
         isShared = ((JRaftOptions) options).resources().isShared();
         isolation = ((JRaftOptions) options).isolation();
@@ -127,8 +126,19 @@ final class PeerRpcClient implements RpcClient {
                     // A new leader does not retry followers that it could not reach.
                     channel.onConnected(
                             () -> Thread.ofVirtual().name("raft-replicator").start(() -> wake(to)));
-                    return new PeerClient(channel, throttle.orElseThrow());
+                    return new PeerClient(channel, resources.orElseThrow().throttle(), sharing(to));
                 });
+    }
+
+    private Optional<RpcStream.Sharing> sharing(Endpoint to) {
+        String group = network.orElseThrow().clusterId();
+        return resources
+                .filter(GroupResources::isShared)
+                .map(shared ->
+                        listener ->
+                                shared.control()
+                                        .flatMap(streams ->
+                                                streams.to(to.toString(), group, listener)));
     }
 
     private void wake(Endpoint endpoint) {
@@ -142,7 +152,8 @@ final class PeerRpcClient implements RpcClient {
 
     @Override
     public boolean checkConnection(Endpoint endpoint, boolean createIfAbsent) {
-        return createIfAbsent
+        // A shared group needs no ping before its first call: its node keeps the connections.
+        return createIfAbsent || isShared
                 ? peer(endpoint).connect()
                 : peers.containsKey(endpoint) && peer(endpoint).isConnected();
     }
@@ -160,7 +171,7 @@ final class PeerRpcClient implements RpcClient {
             Endpoint endpoint, Object request, InvokeContext context, long timeoutMillis)
             throws InterruptedException, RemotingException {
         // A candidate makes such a call before it requests a vote.
-        if (!peer(endpoint).awaitConnected(Duration.ofMillis(timeoutMillis))) {
+        if (!peer(endpoint).awaitConnected(Duration.ofMillis(isShared ? 0 : timeoutMillis))) {
             throw new RemotingException(endpoint + " cannot be reached");
         }
         CompletableFuture<Object> answer = new CompletableFuture<>();
@@ -231,7 +242,7 @@ final class PeerRpcClient implements RpcClient {
 
     @Override
     public void shutdown() {
-        sweeper.cancel(false);
+        stopSweeping.run();
         peers.values().forEach(peer -> peer.cancelAll("this node stops"));
     }
 }

@@ -1,10 +1,13 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
+import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
@@ -14,48 +17,69 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import proglog.consensus.PeerNetwork;
 
 /// Answers the Raft requests of other nodes. JRaft's requests for administration are not available.
 /// For many threads.
 final class PeerRpcServer implements BindableService, AutoCloseable {
 
-    private final ExecutorService executor;
+    static final Message NOT_SERVED = error(RaftError.ENOENT, "this node is not in that group");
+    private static final Message BUSY = error(RaftError.EBUSY, "too many requests wait");
+
+    private final LockedNode node;
+    private final RaftLog log;
+    private final GroupResources resources;
+    private final Mailbox heartbeats; // and read requests
     private final Map<String, RpcProcessor<?>> processors;
     private final Function<Message, Optional<String>> refusals;
     private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile long fetchedNanos = System.nanoTime(); // written by any thread
 
-    private PeerRpcServer(
-            ExecutorService executor, RaftLog log, Function<Message, Optional<String>> refusals) {
-        this.executor = executor;
+    private volatile Runnable leaveControl = () -> {}; // set once, by serveOn
+
+    /// @param refusals says why a request must not reach JRaft
+    PeerRpcServer(
+            LockedNode node,
+            RaftLog log,
+            GroupResources resources,
+            Function<Message, Optional<String>> refusals) {
+        Executor executor = GroupThreads.BLOCKING;
+        this.node = node;
+        this.log = log;
+        this.resources = resources;
+        this.heartbeats = resources.mailbox();
         this.refusals = refusals;
         this.processors =
                 Stream.of(
                                 new PingRequestProcessor(executor),
                                 new VoteRequestProcessor(executor, log),
-                                new ReadIndexRequestProcessor(executor),
+                                new AppendEntriesRequestProcessor(heartbeats),
+                                new ReadIndexRequestProcessor(heartbeats),
                                 new TimeoutNowRequestProcessor(executor),
                                 new InstallSnapshotRequestProcessor(executor),
                                 new GetFileRequestProcessor(executor))
                         .collect(Collectors.toMap(PeerRpcServer::name, Function.identity()));
     }
 
-    /// Creates the server of the node with `log`.
-    ///
-    /// @param refusals says why a request must not reach JRaft
-    static PeerRpcServer create(RaftLog log, Function<Message, Optional<String>> refusals) {
-        ExecutorService executor =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofVirtual().name("raft-rpc-", 0).factory());
-        return new PeerRpcServer(executor, log, refusals);
+    /// Takes the requests that arrive on the group's streams, links and control streams.
+    void serveOn(PeerNetwork network) {
+        network.serve(this);
+        network.serveLinks(link -> InboundLink.begin(this, link, node.getGroupId()));
+        if (resources.isShared()) {
+            resources
+                    .control()
+                    .ifPresent(control ->
+                            leaveControl = control.serve(node.getGroupId(), this::handle));
+        }
     }
 
     // A processor names the class of its requests, which is nested in RpcRequests.
@@ -66,8 +90,16 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return ServerServiceDefinition.builder("proglog.consensus.Raft")
-                .addMethod(
+        var service = ServerServiceDefinition.builder("proglog.consensus.Raft");
+        if (!resources.isShared()) {
+            resources
+                    .control()
+                    .ifPresent(control ->
+                            service.addMethod(
+                                    ControlBatch.METHOD,
+                                    ServerCalls.asyncBidiStreamingCall(control::accept)));
+        }
+        return service.addMethod(
                         RpcFrame.APPEND,
                         ServerCalls.asyncBidiStreamingCall(
                                 answers -> InboundStream.begin(this, answers)))
@@ -78,27 +110,50 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
                 .build();
     }
 
-    // The map's key is the type of message that a processor takes.
-    @SuppressWarnings("unchecked")
-    RpcProcessor<Message> processor(RpcFrame request) {
-        RpcProcessor<?> processor = processors.get(request.name());
+    /// Handles any request but one with entries or a probe. It does not wait for JRaft.
+    @SuppressWarnings("unchecked") // the map's key is the type of message that a processor takes
+    void handle(RpcFrame request, Consumer<Message> respond) {
+        var processor = (RpcProcessor<Message>) processors.get(request.name());
         if (processor == null) {
-            throw new IllegalArgumentException(request.name() + " is not a request");
+            respond.accept(error(RaftError.EINVAL, request.name() + " is not a request"));
+            return;
         }
         if (request.message() instanceof GetFileRequest) {
             fetchedNanos = System.nanoTime();
         }
-        return (RpcProcessor<Message>) processor;
+        Executor executor = Objects.requireNonNullElse(processor.executor(), GroupThreads.BLOCKING);
+        RpcContext context = new Responder(respond, Optional.empty());
+        refusal(request.message())
+                .or(() -> overload(heartbeats))
+                .ifPresentOrElse(
+                        respond,
+                        () ->
+                                executor.execute(
+                                        () -> processor.handleRequest(context, request.message())));
     }
 
-    /// The answer to `request`, if this node refuses it.
+    /// Runs `handling` of `entries` on this thread, if JRaft only has to queue them: its lock is
+    /// free, and it neither stores a new term nor reads an old entry. Returns whether it has run.
+    boolean tryAtOnce(AppendEntriesRequest entries, Runnable handling) {
+        LogEnd end = log.end();
+        return entries.getEntriesCount() > 0
+                && entries.getTerm() == end.term()
+                && entries.getPrevLogIndex() >= end.nextIndex() - 1
+                && node.tryAsFollower(handling);
+    }
+
+    /// The response to `request`, if this node rejects it.
     Optional<Message> refusal(Message request) {
-        return refusals.apply(request)
-                .map(why ->
-                        ErrorResponse.newBuilder()
-                                .setErrorCode(RaftError.EBUSY.getNumber())
-                                .setErrorMsg(why)
-                                .build());
+        return refusals.apply(request).map(why -> error(RaftError.EBUSY, why));
+    }
+
+    /// The response to a further request, if `mailbox` is full.
+    static Optional<Message> overload(Mailbox mailbox) {
+        return mailbox.size() < JRaftOptions.QUEUE ? Optional.empty() : Optional.of(BUSY);
+    }
+
+    private static Message error(RaftError code, String why) {
+        return ErrorResponse.newBuilder().setErrorCode(code.getNumber()).setErrorMsg(why).build();
     }
 
     /// When another node has last asked for a piece of a snapshot, by [System#nanoTime].
@@ -106,8 +161,8 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
         return fetchedNanos;
     }
 
-    ExecutorService executor() {
-        return executor;
+    GroupResources resources() {
+        return resources;
     }
 
     void begun(InboundConnection connection) {
@@ -121,6 +176,6 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
     @Override
     public void close() {
         connections.forEach(InboundConnection::close);
-        executor.shutdown();
+        leaveControl.run();
     }
 }

@@ -149,9 +149,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
         }
     }
 
-    /// Keeps few entries in memory, for a node with many logs; before the first append.
-    void cacheLittle() {
-        newest.shrink();
+    TailCache tail() {
+        return newest;
     }
 
     /// Replaces the segment size and the retention. It does not wait, and deletes nothing yet.
@@ -306,7 +305,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     // Retention goes by the segments, which have an appended entry before the end has moved.
     private EntryHeader headerInFiles(long index) {
-        return newest(index).map(RaftEntry::header).orElseGet(() -> readHeader(index));
+        return newest.header(index).orElseGet(() -> readHeader(index));
     }
 
     private EntryHeader readHeader(long index) {

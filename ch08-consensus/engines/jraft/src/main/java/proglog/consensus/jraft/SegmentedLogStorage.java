@@ -1,12 +1,16 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +73,36 @@ final class SegmentedLogStorage implements LogStorage {
 
     @Override
     public @Nullable LogEntry getEntry(long index) {
+
+        Optional<EntryHeader> uncached = log.tail().oversized(index);
+        return uncached.isPresent() && uncached.get().kind() == EntryKind.DATA
+                ? new UnreadEntry(new LogId(index, uncached.get().term()))
+                : read(index);
+    }
+
+    // JRaft gets the last entry for each heartbeat and each append, only to learn its term.
+    private final class UnreadEntry extends LogEntry {
+
+        UnreadEntry(LogId id) {
+            super(EntryType.ENTRY_TYPE_DATA);
+            setId(id);
+        }
+
+        @Override
+        public ByteBuffer getData() {
+            if (!super.getData().hasRemaining()) {
+                LogEntry whole = read(getId().getIndex());
+                if (whole == null || !whole.getId().equals(getId())) {
+                    throw new LogEntryCorruptedException(
+                            getId() + " was deleted while it was read");
+                }
+                setData(whole.getData());
+            }
+            return super.getData();
+        }
+    }
+
+    private @Nullable LogEntry read(long index) {
         log.retention().reads().note(index);
         try {
             return log.calls().make(() -> EntryCodec.toRaft(readPatiently(index)));

@@ -1,5 +1,7 @@
 package proglog.consensus.jraft;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +34,36 @@ final class CommitIndexNotifier implements AutoCloseable {
         this.isQuiet = isQuiet;
         this.send = send;
         this.timer = timer;
+    }
+
+    /// A timer for the notifiers of many groups. It runs their tasks together, so that they share a
+    /// wake-up and a message. The more groups were busy in a round, the later the next round comes.
+    static final class Rounds implements ObjLongConsumer<Runnable> {
+
+        private static final int MAX_PAUSES = 5;
+
+        private final ObjLongConsumer<Runnable> timer;
+        private final List<Runnable> tasks = new ArrayList<>(); // guarded by this
+        private long pauseNanos; // the same
+
+        Rounds(ObjLongConsumer<Runnable> timer) {
+            this.timer = timer;
+        }
+
+        @Override
+        public synchronized void accept(Runnable task, long nanos) {
+            tasks.add(task);
+            if (tasks.size() == 1) {
+                timer.accept(() -> take().forEach(Runnable::run), Math.max(nanos, pauseNanos));
+            }
+        }
+
+        private synchronized List<Runnable> take() {
+            List<Runnable> due = List.copyOf(tasks);
+            tasks.clear();
+            pauseNanos = MAX_PAUSE_NANOS * Math.min(due.size() - 1, MAX_PAUSES);
+            return due;
+        }
     }
 
     /// The commit index has grown.

@@ -3,16 +3,16 @@ package proglog.consensus.jraft;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.BackgroundThread;
 import proglog.CommitLogException;
 import proglog.storage.AgeLimit;
 import proglog.storage.SegmentedLogConfig;
 
-/// Keeps the log within its size and its age, even if nothing is appended or the disk is full. Its
-/// own thread checks; any thread may start and close it.
+/// Keeps the log within its size and its age, even if nothing is appended or the disk is full. One
+/// thread at a time checks; any thread may start and close it.
 ///
 /// Retention deletes whole segments, and only what a snapshot covers. Both come with the growth of
 /// the log. Without it, this class brings them about, a step each time it looks:
@@ -31,15 +31,18 @@ final class Expiry {
 
     private static final Logger logger = LoggerFactory.getLogger(Expiry.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
+    private static final int RESTING_PERIODS = 10;
 
     private final RaftLog log;
     private final ReservedSpace room;
     private final Steps steps;
     private final LongSupplier patience;
-    private Optional<BackgroundThread> thread = Optional.empty(); // guarded by this
-    private boolean isClosed; // the same
+    private final ReentrantLock checking = new ReentrantLock();
+    private Optional<Runnable> stopTimer = Optional.empty(); // guarded by this
+    private volatile boolean isClosed; // written under this
     private long next; // the index of the next entry, when it looked last
     private long quietChecks; // without a new entry
+    private RaftLogSettings settings; // at the last check
     private boolean isFailing; // and that was logged
 
     /// What it asks of Raft. No method waits for another node.
@@ -62,6 +65,7 @@ final class Expiry {
         this.room = room;
         this.steps = steps;
         this.patience = patience;
+        this.settings = log.retention().settings();
     }
 
     /// Enforces the retention that `log` has at any time, once it is started.
@@ -75,25 +79,51 @@ final class Expiry {
                 : Math.max(2, AgeLimit.mostOfOneSegment(age).dividedBy(PERIOD));
     }
 
-    /// Starts its thread, unless that was started before or the log has no limit.
+    /// Starts to check, unless it has started before or the log has no limit.
     synchronized void startIfLimited() {
-        if (thread.isEmpty() && !isClosed && log.retention().settings().forgets()) {
-            thread = Optional.of(BackgroundThread.repeat("raft-expiry", PERIOD, this::check));
+        if (stopTimer.isEmpty() && !isClosed && log.retention().settings().forgets()) {
+            stopTimer =
+                    Optional.of(SharedTimer.every(PERIOD, GroupThreads.UPKEEP, this::checkIfOpen));
         }
     }
 
-    /// Ends its thread for good.
+    /// Ends the checks, and waits for one that runs.
     void close() {
-        Optional<BackgroundThread> started;
         synchronized (this) {
             isClosed = true;
-            started = thread;
+            stopTimer.ifPresent(Runnable::run);
         }
-        started.ifPresent(BackgroundThread::close);
+        checkIfOpen();
+    }
+
+    private void checkIfOpen() {
+        checking.lock();
+        try {
+            if (isResting()) {
+                quietChecks++;
+            } else if (!isClosed) {
+                check();
+            }
+        } finally {
+            checking.unlock();
+        }
+    }
+
+    // A check lists directories. A quiet log with nothing to delete skips most checks, unless its
+    // age limit is so short that seconds matter.
+    private boolean isResting() {
+        return quietChecks > RESTING_PERIODS
+                && quietChecks % RESTING_PERIODS != 0
+                && log.nextIndex() == next
+                && !isFailing
+                && !log.retention().backlog().exists()
+                && log.retention().settings().equals(settings)
+                && patience.getAsLong() > RESTING_PERIODS * RESTING_PERIODS;
     }
 
     /// Does what is next.
     void check() {
+        settings = log.retention().settings();
         quietChecks = log.nextIndex() == next ? quietChecks + 1 : 0;
         next = log.nextIndex();
         try {

@@ -1,9 +1,12 @@
 package proglog.consensus.jraft;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.PeerNetwork;
 
 /// What a Raft group may use of its node. For many threads.
 ///
@@ -11,22 +14,44 @@ import proglog.consensus.ConsensusConfig;
 /// @param throttle for followers that catch up
 /// @param commandBytes counts the commands in flight
 /// @param quota says why so many bytes of entries may not be written now
+/// @param control the cluster's own group serves these streams, and the others call over them
+/// @param commitTimer the timer of the group's [CommitIndexNotifier]
 record GroupResources(
         boolean isShared,
         CatchUpThrottle throttle,
         AtomicLong commandBytes,
-        LongFunction<Optional<String>> quota) {
+        LongFunction<Optional<String>> quota,
+        Optional<ControlStreams> control,
+        ObjLongConsumer<Runnable> commitTimer) {
 
-    /// Of the cluster's own group.
-    static GroupResources own(ConsensusConfig config) {
+    private static final int LINGERS_PER_TIMEOUT = 10;
+
+    /// Of the cluster's own group. Without its `network`, the node has no control streams.
+    static GroupResources own(ConsensusConfig config, Optional<PeerNetwork> network) {
+        Duration linger = config.electionTimeout().dividedBy(LINGERS_PER_TIMEOUT);
         return new GroupResources(
                 false,
                 new CatchUpThrottle(config.catchUpRate(), System.nanoTime()),
                 new AtomicLong(),
-                _ -> Optional.empty());
+                _ -> Optional.empty(),
+                network.map(own -> new ControlStreams(own, linger)),
+                SharedTimer::after);
     }
 
-    static GroupResources shared(CatchUpThrottle throttle, LongFunction<Optional<String>> quota) {
-        return new GroupResources(true, throttle, new AtomicLong(), quota);
+    /// Of the further groups of the same node.
+    GroupResources shared(LongFunction<Optional<String>> quota) {
+        return new GroupResources(
+                true,
+                throttle,
+                new AtomicLong(),
+                quota,
+                control,
+                new CommitIndexNotifier.Rounds((task, nanos) ->
+                        SharedTimer.after(() -> GroupThreads.WORKERS.execute(task), nanos)));
+    }
+
+    /// A new mailbox for short steps of the group.
+    Mailbox mailbox() {
+        return new Mailbox(isShared ? GroupThreads.WORKERS : GroupThreads.BLOCKING);
     }
 }

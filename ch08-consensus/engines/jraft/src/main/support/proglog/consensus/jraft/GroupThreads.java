@@ -2,101 +2,73 @@ package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The threads for the callbacks of a Raft group. One of them sends a new entry to all followers
-/// that wait for it, where JRaft would wake a thread for each. For many threads.
-///
-/// No follower can hold that thread up, because sending never waits for the network. A follower
-/// that lags waits for no new entry: it gets its next ones from the thread that takes its answer.
-/// But after a damaged entry JRaft may keep a follower's lock for good, so the senders get help
-/// when they stand still.
-final class GroupThreads extends ThreadPoolExecutor {
+/// The thread pools that the Raft groups of a process share. Idle threads end. For many threads.
+final class GroupThreads {
 
+    /// For the steps of [JRaftGroups] that seldom wait: to propose, send, count responses and
+    /// apply.
+    static final Executor WORKERS =
+            new Workers(
+                    "raft-worker",
+                    Runtime.getRuntime().availableProcessors(),
+                    Duration.ofMillis(5));
+
+    /// For periodic checks, which come for all groups at once and must not delay appends.
+    static final Executor UPKEEP = new Workers("raft-upkeep", 1, Duration.ofMillis(25));
+
+    /// For what waits for the disk, such as a sync or a vote. Each task gets a thread at once.
+    static final Executor BLOCKING = new Callbacks("raft-io-", WORKERS);
+
+    // One thread sends a new entry of the cluster's own group to all followers.
+    private static final Callbacks OWN =
+            new Callbacks("raft-callback-", new Workers("raft-sender", 1, Duration.ofMillis(100)));
     private static final Set<String> REGISTERED = ConcurrentHashMap.newKeySet();
-    private static final long IDLE_SECONDS = 60;
-    private static final GroupThreads SHARED = new GroupThreads(2);
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
-    private final int senders;
-    private final ThreadPoolExecutor sender;
-    private final AtomicBoolean isWatching = new AtomicBoolean();
+    private GroupThreads() {}
 
-    GroupThreads(int senders) {
-        // A thread for each possible callback, for JRaft loses one that finds none.
-        super(
-                0,
-                JRaftOptions.QUEUE,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                named("raft-callback-"));
-        this.senders = senders;
-        BlockingQueue<Runnable> followers = new LinkedBlockingQueue<>(); // each is in it once
-        sender =
-                new ThreadPoolExecutor(
-                        senders,
-                        Integer.MAX_VALUE,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        followers,
-                        named("raft-sender-"));
-        sender.allowCoreThreadTimeOut(true);
-    }
-
-    /// Makes JRaft use such threads for `group`. JRaft keeps them for good; idle ones end.
+    /// Makes JRaft run the callbacks of `group` here.
     static void register(String group, boolean isShared) {
         if (REGISTERED.add(group)) {
-            ThreadPoolsFactory.registerThreadPool(group, isShared ? SHARED : new GroupThreads(1));
+            ThreadPoolsFactory.registerThreadPool(group, isShared ? (Callbacks) BLOCKING : OWN);
         }
     }
 
-    private static ThreadFactory named(String prefix) {
-        return Thread.ofPlatform().daemon().name(prefix, 0).factory();
-    }
+    // A thread for each callback, for JRaft loses one that finds none.
+    private static final class Callbacks extends ThreadPoolExecutor {
 
-    // The log's own tasks wake a follower's replicator, but for one that ends the log's thread.
-    @Override
-    public Future<?> submit(Runnable task) {
-        return task.getClass().getNestHost() == LogManagerImpl.class
-                ? send(task)
-                : super.submit(task);
-    }
+        private static final long IDLE_SECONDS = 10;
 
-    Future<?> send(Runnable task) {
-        Future<?> sent = sender.submit(task);
-        watch();
-        return sent;
-    }
+        private final Executor senders;
 
-    private void watch() {
-        if (!isWatching.get() && isWatching.compareAndSet(false, true)) {
-            long before = sender.getCompletedTaskCount();
-            LATER.execute(() -> look(before));
+        Callbacks(String name, Executor senders) {
+            super(
+                    0,
+                    Integer.MAX_VALUE,
+                    IDLE_SECONDS,
+                    TimeUnit.SECONDS,
+                    new SynchronousQueue<>(),
+                    Thread.ofPlatform().daemon().name(name, 0).factory());
+            this.senders = senders;
         }
-    }
 
-    private void look(long completedBefore) {
-        if (!sender.getQueue().isEmpty() && sender.getCompletedTaskCount() == completedBefore) {
-            sender.setCorePoolSize(sender.getPoolSize() + 1);
-        } else if (sender.getActiveCount() == 0) {
-            sender.setCorePoolSize(senders);
-        }
-        isWatching.set(false);
-        if (!sender.getQueue().isEmpty()) {
-            watch();
+        // The log's own tasks send new entries to a follower, but for one that ends the log's
+        // queue.
+        @Override
+        public Future<?> submit(Runnable task) {
+            FutureTask<?> result = new FutureTask<>(task, true);
+            (task.getClass().getNestHost() == LogManagerImpl.class ? senders : this)
+                    .execute(result);
+            return result;
         }
     }
 }

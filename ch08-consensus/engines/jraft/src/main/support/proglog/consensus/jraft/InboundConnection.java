@@ -1,12 +1,14 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.rpc.Connection;
-import com.alipay.sofa.jraft.rpc.RpcContext;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import com.google.protobuf.Message;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What JRaft needs of a stream or a link on which another node calls. For many threads.
@@ -16,38 +18,49 @@ abstract class InboundConnection implements Connection {
 
     /// One for each connection: JRaft sends the answers to AppendEntries in order, and an answer
     /// that is missing on an older connection must not delay those on this one.
-    final AppendEntriesRequestProcessor appends;
+    private final AppendEntriesRequestProcessor appends;
+
+    private final Mailbox waiting;
 
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
     InboundConnection(PeerRpcServer server) {
         this.server = server;
-        this.appends = new AppendEntriesRequestProcessor(server.executor());
+        this.waiting = server.resources().mailbox();
+        this.appends = new AppendEntriesRequestProcessor(waiting);
     }
 
     /// Sends `answer` without waiting, or drops it if the connection has ended.
     abstract void answer(RpcFrame answer);
 
-    /// Where JRaft answers the call `id`.
-    final RpcContext context(long id) {
-        return new RpcContext() {
+    /// Where the response to the call `id` goes.
+    final Consumer<Message> responseTo(long id) {
+        return response -> answer(new RpcFrame(id, response));
+    }
 
-            @Override
-            public void sendResponse(Object response) {
-                answer(new RpcFrame(id, (Message) response));
-            }
+    /// Gives `entries` to JRaft on this thread, unless that might wait or overtake other entries.
+    final boolean tryAppend(long id, AppendEntriesRequest entries) {
+        return waiting.size() == 0 && server.tryAtOnce(entries, () -> append(id, entries));
+    }
 
-            @Override
-            public Connection getConnection() {
-                return InboundConnection.this;
-            }
+    /// Gives `entries` to JRaft on another thread, in order. Their bytes must not change. The
+    /// leader bounds them: after a timeout it sends no more until a probe gets its response.
+    final void appendLater(long id, AppendEntriesRequest entries) {
+        PeerRpcServer.overload(waiting)
+                .ifPresentOrElse(responseTo(id), () -> waiting.execute(() -> append(id, entries)));
+    }
 
-            @Override
-            public String getRemoteAddress() {
-                return "a peer";
-            }
-        };
+    private void append(long id, AppendEntriesRequest entries) {
+        Consumer<Message> respond = responseTo(id);
+        if (!hasEnded()) {
+            server.refusal(entries)
+                    .ifPresentOrElse(
+                            respond,
+                            () ->
+                                    appends.handleRequest(
+                                            new Responder(respond, Optional.of(this)), entries));
+        }
     }
 
     final boolean hasEnded() {
@@ -57,8 +70,6 @@ abstract class InboundConnection implements Connection {
     final void ended() {
         if (hasEnded.compareAndSet(false, true)) {
             server.ended(this);
-            // It waits for the thread that handles the entries.
-            Thread.ofVirtual().name("raft-stream-end").start(appends::destroy);
         }
     }
 

@@ -1,24 +1,16 @@
 package proglog.consensus.jraft;
 
-import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
-import com.google.protobuf.Message;
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.util.Optional;
 import proglog.consensus.PeerLink;
 
 /// A link with entries from a leader, and the answers. For many threads.
 ///
-/// The link's thread gives the entries to JRaft, which copies them before it returns. The thread
-/// that has synced them sends the answer.
+/// The link's thread gives the entries to JRaft, which copies them before it returns. But that
+/// thread reads for all groups, so entries for which JRaft might wait are copied and left to
+/// another.
 final class InboundLink extends InboundConnection implements PeerLink.Receiver {
-
-    private static final Message NOT_SERVED =
-            ErrorResponse.newBuilder()
-                    .setErrorCode(RaftError.ENOENT.getNumber())
-                    .setErrorMsg("this node is not in that group")
-                    .build();
 
     private final PeerLink link;
     private final String group;
@@ -43,18 +35,20 @@ final class InboundLink extends InboundConnection implements PeerLink.Receiver {
                 || !entries.getGroupId().equals(frame.group())) {
             throw new IOException("a link carries only entries of the group that a frame names");
         }
-        Optional<Message> refusal =
-                frame.group().equals(group) ? server.refusal(entries) : Optional.of(NOT_SERVED);
-        if (refusal.isPresent()) {
-            link.send(new RpcFrame(request.id(), refusal.get()).forLink(frame.group()));
-        } else {
-            appends.handleRequest(context(request.id()), entries);
+        if (!frame.group().equals(group)) {
+            link.send(new RpcFrame(request.id(), PeerRpcServer.NOT_SERVED).forLink(frame.group()));
+        } else if (!tryAppend(request.id(), entries)) {
+            appendLater(
+                    request.id(),
+                    entries.toBuilder()
+                            .setData(ByteString.copyFrom(frame.data().duplicate()))
+                            .build());
         }
     }
 
     @Override
     void answer(RpcFrame answer) {
-        link.send(answer.forLink(group));
+        LinkTransport.write(link, answer.forLink(group), server.resources().isShared());
     }
 
     @Override

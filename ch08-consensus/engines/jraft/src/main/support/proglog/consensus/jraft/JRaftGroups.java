@@ -10,7 +10,7 @@ import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StoredEntry;
 
-/// The further Raft groups of a node, of which there may be dozens. For many threads.
+/// The further Raft groups of a node, of which there may be hundreds. For many threads.
 ///
 /// They share threads, the memory for commands in flight, and the rate of catching up. To cost
 /// little while they are idle, they send heartbeats ten times less often, and would wait ten times
@@ -22,8 +22,7 @@ public final class JRaftGroups {
 
     /// The groups of the node that `node` describes.
     public JRaftGroups(ConsensusConfig node) {
-        this.resources =
-                GroupResources.shared(GroupResources.own(node).throttle(), _ -> Optional.empty());
+        this.resources = GroupResources.own(node, Optional.empty()).shared(_ -> Optional.empty());
     }
 
     /// The same beside the node's own group `cluster`, whose rate of catching up they share.
@@ -35,8 +34,8 @@ public final class JRaftGroups {
         GroupResources own =
                 cluster instanceof JRaftConsensus<?> raft
                         ? raft.resources()
-                        : GroupResources.own(node);
-        this.resources = GroupResources.shared(own.throttle(), quota);
+                        : GroupResources.own(node, Optional.empty());
+        this.resources = own.shared(quota);
     }
 
     /// The engine of a group on a [PeerNetwork#group].

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFac
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
@@ -24,11 +25,6 @@ final class JRaftOptions extends NodeOptions {
     private static final int MIB = 1024 * 1024;
     private static final int SENDERS = 4;
     private static final int QUIETER = 10; // see JRaftGroups
-
-    // Made on first use, and so after `size`.
-    private static final class Shared {
-        static final FixedThreadsExecutorGroup SENDERS = senders();
-    }
 
     private final PeerNetwork network;
     private final RaftLog log;
@@ -97,15 +93,20 @@ final class JRaftOptions extends NodeOptions {
         options.setTimerPoolSize(2);
         shareTimers(options);
         options.setRpcProcessorThreadPoolSize(6);
-        options.setAppendEntriesExecutors(resources.isShared() ? Shared.SENDERS : senders());
+        options.setAppendEntriesExecutors(resources.isShared() ? mailboxes(resources) : senders());
         if (resources.isShared()) {
             options.setSharedTimerPool(true);
-            options.setRpcProcessorThreadPoolSize(3);
+            options.setRpcProcessorThreadPoolSize(1); // with fewer than 3, an idle thread ends
             options.getRaftOptions().setMaxReplicatorInflightMsgs(2);
             options.getRaftOptions()
                     .setDisruptorBufferSize(QUEUE / 8); // filled at once, four times
         }
         return options;
+    }
+
+    private static FixedThreadsExecutorGroup mailboxes(GroupResources resources) {
+        return DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
+                Stream.generate(resources::mailbox).limit(SENDERS).toArray(Mailbox[]::new));
     }
 
     // Their threads start when they are needed.

@@ -9,11 +9,25 @@ import proglog.consensus.PeerLink;
 ///
 /// The link uses a request's bytes until it has written them, and JRaft may use them again when the
 /// call has ended. So the link is closed before any of its calls fails.
-record LinkTransport(PeerLink link, Listener listener) implements RpcTransport, PeerLink.Receiver {
+record LinkTransport(PeerLink link, Listener listener, boolean isShared)
+        implements RpcTransport, PeerLink.Receiver {
+
+    /// Sends `frame`. That of a shared group waits for the tasks that the workers have, and goes in
+    /// one write with their frames.
+    static void write(PeerLink link, PeerLink.Frame frame, boolean isShared) {
+        if (isShared) {
+            link.send(frame, GroupThreads.WORKERS);
+        } else {
+            link.send(frame);
+        }
+    }
 
     @Override
     public void send(RpcFrame request) {
-        link.send(request.forLink(((AppendEntriesRequest) request.message()).getGroupId()));
+        write(
+                link,
+                request.forLink(((AppendEntriesRequest) request.message()).getGroupId()),
+                isShared);
         if (isBroken()) {
             fail(new RemotingException("the link has ended"));
         }

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.google.protobuf.Message;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import proglog.consensus.PeerChannel;
@@ -27,11 +28,11 @@ final class PeerClient {
     private final RpcStream control;
     private volatile boolean isSilent; // the last call timed out; written by any thread
 
-    PeerClient(PeerChannel channel, CatchUpThrottle throttle) {
+    PeerClient(PeerChannel channel, CatchUpThrottle throttle, Optional<RpcStream.Sharing> sharing) {
         this.channel = channel;
         this.throttle = throttle;
-        this.append = new RpcStream(channel, RpcFrame.APPEND, this::answered);
-        this.control = new RpcStream(channel, RpcFrame.CONTROL, this::answered);
+        this.append = new RpcStream(channel, RpcFrame.APPEND, this::answered, sharing);
+        this.control = new RpcStream(channel, RpcFrame.CONTROL, this::answered, sharing);
     }
 
     boolean connect() {

@@ -2,7 +2,6 @@ package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.storage.LogManager;
-import java.lang.invoke.MethodHandles;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The front of the log that JRaft reads no more. For many threads.
@@ -21,15 +20,7 @@ final class ReleasedEntries {
 
     /// Those of `node`, which has been started.
     static ReleasedEntries of(NodeImpl node) {
-        try {
-            return new ReleasedEntries(
-                    (LogManager)
-                            MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup())
-                                    .findVarHandle(NodeImpl.class, "logManager", LogManager.class)
-                                    .get(node));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("retention does not know this version of JRaft", e);
-        }
+        return new ReleasedEntries((LogManager) PrivateField.read(node, "logManager"));
     }
 
     /// The first index that JRaft may still read.

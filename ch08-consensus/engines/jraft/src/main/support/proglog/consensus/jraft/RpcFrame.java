@@ -76,6 +76,13 @@ record RpcFrame(long id, Message message) {
                 && request.getEntriesCount() > 0;
     }
 
+    /// Whether `message` is a request that a control stream carries: no entries and no snapshot.
+    static boolean isControl(Message message) {
+        return !isAppend(message)
+                && !(message instanceof RpcRequests.InstallSnapshotRequest)
+                && !(message instanceof RpcRequests.GetFileRequest);
+    }
+
     /// The name of the message's type.
     String name() {
         return name(message);
@@ -138,7 +145,7 @@ record RpcFrame(long id, Message message) {
         return ByteBuffer.wrap(target).putLong(id).put((byte) name.length).put(name).position();
     }
 
-    private static RpcFrame decode(byte[] bytes) throws IOException {
+    static RpcFrame decode(byte[] bytes) throws IOException {
         if (bytes.length < NAME_AT
                 || bytes.length < NAME_AT + Byte.toUnsignedInt(bytes[Long.BYTES])) {
             throw new IOException("a frame of %s bytes".formatted(bytes.length));

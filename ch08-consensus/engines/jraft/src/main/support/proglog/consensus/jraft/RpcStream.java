@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import java.util.Map;
@@ -17,9 +18,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerLink;
 
-/// Sends calls to another node in order, over a gRPC stream or, if they carry entries, over a link
-/// as soon as there is one. A call fails when it times out or its transport breaks; the next call
-/// opens a new gRPC stream. For many threads.
+/// Sends calls to another node in order: entries over a link, the control requests of a shared
+/// group over [ControlStreams], and both over a gRPC stream of their own while those are not open.
+/// A call fails when it times out or its transport breaks. For many threads.
 ///
 /// The first request on a link may overtake the last ones on the stream. The follower then refuses
 /// it, as after any broken stream, and JRaft sends it again.
@@ -35,13 +36,16 @@ final class RpcStream implements RpcTransport.Listener {
     private final PeerChannel channel;
     private final MethodDescriptor<RpcFrame, RpcFrame> method;
     private final Runnable onAnswer;
+    private final Optional<Sharing> sharing;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
     private final AtomicLong ownBytes = new AtomicLong(); // in flight
     private final AtomicLong bytesInFlight; // with those of other groups on the same link
     // Guarded by lock. Random, for an answer to another group may come on a shared link.
     private long lastId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
-    private Optional<RpcTransport> stream = Optional.empty(); // guarded by lock
+    private volatile Optional<RpcTransport> stream = Optional.empty(); // written under lock
+    private Optional<RpcTransport> control = Optional.empty(); // guarded by lock
+    private volatile boolean isStreamSpare; // the last call did not need it; written under lock
     private volatile Optional<RpcTransport> link = Optional.empty(); // written by the link's thread
     private volatile Optional<Long> failingSince = Optional.empty(); // written by any thread
 
@@ -54,8 +58,19 @@ final class RpcStream implements RpcTransport.Listener {
             boolean hasEntries,
             boolean isSnapshot) {}
 
+    /// The control stream of one of [JRaftGroups], as in [ControlStreams#to].
+    interface Sharing {
+        Optional<RpcTransport> control(RpcTransport.Listener listener);
+    }
+
     /// @param onAnswer runs for each answer
-    RpcStream(PeerChannel channel, MethodDescriptor<RpcFrame, RpcFrame> method, Runnable onAnswer) {
+    /// @param sharing empty for the cluster's own group
+    RpcStream(
+            PeerChannel channel,
+            MethodDescriptor<RpcFrame, RpcFrame> method,
+            Runnable onAnswer,
+            Optional<Sharing> sharing) {
+        this.sharing = sharing;
         this.channel = channel;
         this.method = method;
         this.onAnswer = onAnswer;
@@ -79,7 +94,7 @@ final class RpcStream implements RpcTransport.Listener {
                         .passOn(callback);
                 return;
             }
-            RpcTransport transport = transport();
+            RpcTransport transport = transport(request);
             ownBytes.addAndGet(bytes);
             long transfer = NANOS_PER_BYTE * bytesInFlight.addAndGet(bytes);
             Call call =
@@ -99,13 +114,24 @@ final class RpcStream implements RpcTransport.Listener {
         }
     }
 
-    private RpcTransport transport() {
-        Optional<RpcTransport> linked = link;
-        if (linked.isPresent() && !linked.get().isBroken()) {
-            return linked.get();
-        }
+    private Optional<RpcTransport> preferred(Message request) {
         if (method == RpcFrame.APPEND) {
-            channel.openLink(this::linked);
+            if (link.filter(open -> !open.isBroken()).isEmpty()) {
+                channel.openLink(this::linked);
+            }
+            return link;
+        }
+        if (control.filter(open -> !open.isBroken()).isEmpty()) {
+            control = sharing.flatMap(shared -> shared.control(this));
+        }
+        return RpcFrame.isControl(request) ? control : Optional.empty();
+    }
+
+    private RpcTransport transport(Message request) {
+        Optional<RpcTransport> preferred = preferred(request).filter(open -> !open.isBroken());
+        isStreamSpare = preferred.isPresent();
+        if (preferred.isPresent()) {
+            return preferred.get();
         }
         if (stream.isEmpty() || stream.get().isBroken()) {
             stream = Optional.of(GrpcTransport.open(channel, method, this));
@@ -114,7 +140,7 @@ final class RpcStream implements RpcTransport.Listener {
     }
 
     private LinkTransport linked(PeerLink opened) {
-        LinkTransport transport = new LinkTransport(opened, this);
+        LinkTransport transport = new LinkTransport(opened, this, sharing.isPresent());
         link = Optional.of(transport);
         return transport;
     }
@@ -146,6 +172,10 @@ final class RpcStream implements RpcTransport.Listener {
 
     /// Ends the calls that have timed out; returns whether there were any.
     boolean expire(long now) {
+        if (calls.isEmpty()) {
+            closeSpareStream();
+            return false;
+        }
         boolean any = false;
         for (Map.Entry<Long, Call> entry : calls.entrySet()) {
             if (now - entry.getValue().deadline() >= 0) {
@@ -160,9 +190,23 @@ final class RpcStream implements RpcTransport.Listener {
         return any;
     }
 
+    private void closeSpareStream() {
+        if (isStreamSpare && stream.isPresent() && lock.tryLock()) {
+            try {
+                if (calls.isEmpty()) {
+                    stream.ifPresent(spare -> spare.fail(new RemotingException("not needed")));
+                    stream = Optional.empty();
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
     void cancel(String reason) {
         lock.lock();
         try {
+            control.ifPresent(transport -> transport.fail(new RemotingException(reason)));
             stream.ifPresent(transport -> transport.fail(new RemotingException(reason)));
             link.ifPresent(transport -> transport.fail(new RemotingException(reason)));
         } finally {
@@ -215,9 +259,19 @@ final class RpcStream implements RpcTransport.Listener {
         }
         bytesInFlight.addAndGet(-call.bytes());
         ownBytes.addAndGet(-call.bytes());
-        // If no other call is in flight, JRaft has sent all entries. It only counts this answer,
-        // which takes less time than to wake another thread.
-        if (call.hasEntries() && result.isStored() && (mayWait || calls.isEmpty())) {
+        if (sharing.isPresent() && !(call.callback().executor() instanceof Mailbox)) {
+            // JRaft's own executor would start a thread for each group.
+            (result.answer() instanceof ReadIndexResponse
+                            ? GroupThreads.WORKERS
+                            : GroupThreads.BLOCKING)
+                    .execute(() -> result.pass(call.callback()));
+        } else if (sharing.isEmpty()
+                && call.hasEntries()
+                && result.isStored()
+                && (mayWait || calls.isEmpty())) {
+            // If no other call is in flight, JRaft has sent all entries. It only counts this
+            // answer,
+            // which takes less time than to wake another thread.
             result.pass(call.callback());
         } else {
             result.passOn(call.callback());

@@ -1,9 +1,14 @@
 package proglog.consensus.jraft;
 
 import java.time.Duration;
-import java.util.concurrent.Future;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One thread for the timed tasks of all Raft groups in this process. A task must not wait. For
 /// many threads.
@@ -12,6 +17,9 @@ import java.util.concurrent.TimeUnit;
 final class SharedTimer {
 
     private static final ScheduledThreadPoolExecutor THREAD = start();
+
+    private static final Logger logger = LoggerFactory.getLogger(SharedTimer.class);
+    private static final Map<Duration, Set<Runnable>> PERIODIC = new ConcurrentHashMap<>();
 
     private SharedTimer() {}
 
@@ -27,11 +35,41 @@ final class SharedTimer {
         var _ = THREAD.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
-    /// Runs `task` until the result is cancelled. Tasks of one period run at the same moments, so
-    /// that they share a wake-up.
-    static Future<?> every(Duration period, Runnable task) {
-        long nanos = period.toNanos();
-        return THREAD.scheduleAtFixedRate(
-                task, nanos - Math.floorMod(System.nanoTime(), nanos), nanos, TimeUnit.NANOSECONDS);
+    /// Runs `task` until the result is run. Tasks of one period share a wake-up.
+    static Runnable every(Duration period, Runnable task) {
+        Set<Runnable> tasks = PERIODIC.computeIfAbsent(period, SharedTimer::repeat);
+        tasks.add(task);
+        return () -> tasks.remove(task);
+    }
+
+    /// The same for a task that may wait. It runs on `pool`, unless it still runs.
+    static Runnable every(Duration period, Executor pool, Runnable task) {
+        Mailbox runs = new Mailbox(pool);
+        return every(
+                period,
+                () -> {
+                    if (runs.size() == 0) {
+                        runs.execute(task);
+                    }
+                });
+    }
+
+    private static Set<Runnable> repeat(Duration period) {
+        Set<Runnable> tasks = ConcurrentHashMap.newKeySet();
+        var _ =
+                THREAD.scheduleWithFixedDelay(
+                        () -> tasks.forEach(SharedTimer::run),
+                        period.toNanos(),
+                        period.toNanos(),
+                        TimeUnit.NANOSECONDS);
+        return tasks;
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException failure) {
+            logger.error("a periodic task of Raft has failed", failure);
+        }
     }
 }

@@ -19,6 +19,9 @@ final class TailCache {
     private long next = 1;
     private long bytes;
     private boolean isSmall;
+    private volatile Optional<Oversized> oversized = Optional.empty(); // written by the writer
+
+    private record Oversized(long index, EntryHeader header) {}
 
     TailCache() {
         for (int i = 0; i < CAPACITY; i++) {
@@ -36,11 +39,22 @@ final class TailCache {
         return slots.get(slot(index)).filter(entry -> entry.index() == index);
     }
 
+    /// The header of the entry at `index`, if that was the last one too large to be cached.
+    Optional<EntryHeader> oversized(long index) {
+        return oversized.filter(last -> last.index() == index).map(Oversized::header);
+    }
+
+    /// The header of the entry at `index`, if it is known.
+    Optional<EntryHeader> header(long index) {
+        return find(index).map(RaftEntry::header).or(() -> oversized(index));
+    }
+
     /// Adds the next entry, and evicts the oldest ones if the cache is full.
     void add(RaftEntry entry) {
         long most = isSmall ? FEW_BYTES : MAX_BYTES;
         if (isSmall && entry.value().length() > most) {
             clear(entry.index() + 1);
+            oversized = Optional.of(new Oversized(entry.index(), entry.header()));
             return;
         }
         if (entry.index() != next) {
@@ -58,6 +72,7 @@ final class TailCache {
 
     /// Evicts all entries. The next one has `index`.
     void clear(long index) {
+        oversized = Optional.empty();
         for (long i = first; i < next; i++) {
             evict(i);
         }

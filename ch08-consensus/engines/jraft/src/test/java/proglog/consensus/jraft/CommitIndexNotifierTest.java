@@ -75,6 +75,23 @@ class CommitIndexNotifierTest {
         assertThat(said).containsExactly("1 ms");
     }
 
+    @Test
+    void busyGroupsShareARoundAndASingleGroupWaitsNoLongerThanAlone() {
+        var rounds =
+                new CommitIndexNotifier.Rounds((task, nanos) -> {
+                    said.add(TimeUnit.NANOSECONDS.toMillis(nanos) + " ms");
+                    due.add(task);
+                });
+
+        for (List<String> groups : List.of(List.of("a", "b", "c"), List.of("a"), List.of("a"))) {
+            groups.forEach(group ->
+                    rounds.accept(() -> said.add(group), TimeUnit.MILLISECONDS.toNanos(1)));
+            pass(1);
+        }
+
+        assertThat(said).containsExactly("1 ms", "a", "b", "c", "8 ms", "a", "1 ms", "a");
+    }
+
     private void pass(int pauses) {
         for (int i = 0; i < pauses; i++) {
             due.remove().run();

@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +60,8 @@ final class PeerClientTest {
         calls =
                 new PeerClient(
                         here.channel(address),
-                        new CatchUpThrottle(Long.MAX_VALUE, System.nanoTime()));
+                        new CatchUpThrottle(Long.MAX_VALUE, System.nanoTime()),
+                        Optional.empty());
         assertThat(calls.awaitConnected(Duration.ofSeconds(30))).isTrue();
     }
 

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,24 @@ final class SegmentedLogStorageTest {
 
     private static List<PeerId> peers(String... names) {
         return List.of(names).stream().map(PeerId::parsePeer).toList();
+    }
+
+    @Test
+    void aLargeLastEntryIsReadOnlyForItsDataAndNeverAsItsReplacement() {
+        log.tail().shrink();
+        LogEntry large = data(1, 7);
+        large.setData(ByteBuffer.wrap(Logs.command(1, 1, 300_000)));
+        assertThat(storage.appendEntry(large)).isTrue();
+        assertThat(Objects.requireNonNull(storage.getEntry(1)).getData())
+                .isEqualTo(large.getData());
+        LogEntry unread = Objects.requireNonNull(storage.getEntry(1));
+
+        assertThat(storage.truncateSuffix(0)).isTrue();
+        assertThat(storage.appendEntry(data(1, 8))).isTrue();
+
+        assertThat(unread.getId().getTerm()).isEqualTo(7);
+        assertThatThrownBy(unread::getData).hasMessageContaining("deleted while it was read");
+        assertThat(Objects.requireNonNull(storage.getEntry(1)).getId().getTerm()).isEqualTo(8);
     }
 
     @Test

@@ -1,0 +1,153 @@
+package proglog.consensus.jraft;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A pool for short tasks that wakes as few threads as it can. For many threads.
+///
+/// Tasks begin in order. While one thread keeps up, it runs them all, so a task that another task
+/// adds costs no wake-up. A task may block all the same, as JRaft's do on a lock or a disk: after
+/// the pool's patience its thread counts no more, and other threads take over the queue.
+final class Workers implements Executor {
+
+    private static final Logger logger = LoggerFactory.getLogger(Workers.class);
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BEHIND_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private record Queued(Runnable task, long sinceNanos) {}
+
+    private final ThreadFactory threads;
+    private final int parallelism;
+    private final long patienceNanos;
+
+    // These four are guarded by this.
+    private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+    private final ArrayDeque<Worker> awake = new ArrayDeque<>();
+    private final ArrayDeque<Worker> idle = new ArrayDeque<>();
+    private boolean isWatched;
+
+    /// @param parallelism how many threads work on a queue that has fallen behind
+    /// @param patience after which a task counts as blocked
+    Workers(String name, int parallelism, Duration patience) {
+        this.threads = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
+        this.parallelism = parallelism;
+        this.patienceNanos = patience.toNanos();
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        long now = System.nanoTime();
+        Thread woken = null;
+        synchronized (this) {
+            queue.add(new Queued(task, now));
+            if (needsHelp(now)) {
+                woken = recruit();
+            }
+            if (!isWatched && (woken == null || queue.size() > 1)) {
+                watch();
+            }
+        }
+        LockSupport.unpark(woken); // without the lock, which that thread needs first
+    }
+
+    private boolean needsHelp(long now) {
+        int wanted = now - queue.element().sinceNanos() > BEHIND_NANOS ? parallelism : 1;
+        for (Worker worker : awake) {
+            if (!worker.isBlocked(now) && --wanted == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Thread recruit() {
+        Worker worker = idle.poll();
+        if (worker == null) {
+            worker = new Worker();
+            worker.thread.start();
+        }
+        worker.isIdle = false;
+        awake.push(worker);
+        return worker.thread;
+    }
+
+    private void watch() {
+        isWatched = true;
+        SharedTimer.after(this::look, 2 * patienceNanos);
+    }
+
+    // The threads double while all are blocked, for hundreds of groups may wait for one disk.
+    private synchronized void look() {
+        isWatched = false;
+        if (queue.isEmpty()) {
+            return;
+        }
+        watch();
+        long now = System.nanoTime();
+        if (needsHelp(now)) {
+            boolean areBlocked = awake.stream().allMatch(worker -> worker.isBlocked(now));
+            for (int left = areBlocked ? Math.clamp(awake.size(), 1, queue.size()) : 1;
+                    left > 0;
+                    left--) {
+                LockSupport.unpark(recruit());
+            }
+        }
+    }
+
+    private final class Worker {
+
+        private final Thread thread = threads.newThread(this::work);
+        private volatile boolean isIdle; // written under the pool's lock
+        private boolean hasTask; // guarded by the pool's lock
+        private long sinceNanos; // when it took the task, or became idle; the same
+
+        boolean isBlocked(long now) {
+            return hasTask && now - sinceNanos > patienceNanos;
+        }
+
+        private void work() {
+            do {
+                while (runNext()) {
+                    var _ = Thread.interrupted(); // it was meant for that task
+                }
+            } while (awaitWork());
+        }
+
+        private boolean runNext() {
+            Queued next;
+            synchronized (Workers.this) {
+                next = queue.poll();
+                hasTask = next != null;
+                sinceNanos = System.nanoTime();
+                if (next == null) {
+                    isIdle = true;
+                    awake.remove(this);
+                    idle.push(this);
+                    return false;
+                }
+            }
+            try {
+                next.task().run();
+            } catch (RuntimeException | Error failure) {
+                logger.error("a task of Raft has failed", failure);
+            }
+            return true;
+        }
+
+        // Returns false if the thread is not needed any more.
+        private boolean awaitWork() {
+            while (isIdle && System.nanoTime() - sinceNanos < IDLE_NANOS) {
+                LockSupport.parkNanos(IDLE_NANOS);
+            }
+            synchronized (Workers.this) {
+                return !isIdle || !idle.remove(this);
+            }
+        }
+    }
+}

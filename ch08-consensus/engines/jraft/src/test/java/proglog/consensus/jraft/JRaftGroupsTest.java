@@ -1,0 +1,191 @@
+package proglog.consensus.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alipay.sofa.jraft.NodeManager;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
+import proglog.Deadline;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Engine;
+import proglog.consensus.ListMachine;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.TestCluster;
+import proglog.consensus.TestNode;
+
+/// Several groups on three nodes. The node `a` leads them, and `c` has no control streams, as in an
+/// earlier version.
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class JRaftGroupsTest {
+
+    private static final int GROUPS = 8;
+
+    private final List<List<TestNode>> groups =
+            Stream.<List<TestNode>>generate(ArrayList::new).limit(GROUPS).toList();
+    private final AtomicInteger mostMerged = new AtomicInteger();
+    private TestCluster cluster;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        cluster = TestCluster.of(folder, this::engine, "a", "b", "c");
+        List<ClusterNode> founders = cluster.nodes().stream().map(TestNode::node).toList();
+        for (TestNode node : cluster.nodes()) {
+            JRaftGroups engines =
+                    new JRaftGroups(
+                            ConsensusConfig.of(node.node(), folder),
+                            node.consensus(),
+                            _ -> Optional.empty());
+            for (int i = 0; i < GROUPS; i++) {
+                PeerNetwork network = node.network().group("group-" + i);
+                var config =
+                        ConsensusConfig.of(node.node(), folder.resolve(node.node().name() + i))
+                                .withFounders(founders)
+                                .withElectionTimeout(Duration.ofSeconds(5));
+                ListMachine machine = new ListMachine();
+                groups.get(i)
+                        .add(
+                                new TestNode(
+                                        node.node(),
+                                        network,
+                                        machine,
+                                        engines.engine(config, network).start(machine)));
+            }
+        }
+        for (List<TestNode> group : groups) {
+            TestNode first = group.getFirst();
+            Background.until(() -> {
+                JRaftGroups.standForElection(
+                        first.consensus(), JRaftGroups.term(first.consensus()));
+                return Deadline.after(Duration.ofSeconds(3))
+                        .poll(Duration.ofMillis(5), first::leads);
+            });
+        }
+    }
+
+    private Engine engine(ConsensusConfig config, PeerNetwork network) {
+        network.interceptCalls(
+                new ClientInterceptor() {
+                    @Override
+                    public <Q, A> ClientCall<Q, A> interceptCall(
+                            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                            @Override
+                            public void sendMessage(Q message) {
+                                if (message instanceof ControlBatch batch) {
+                                    mostMerged.accumulateAndGet(batch.items().size(), Math::max);
+                                }
+                                super.sendMessage(message);
+                            }
+                        };
+                    }
+                });
+        return JRaftConsensus.engine(
+                config,
+                network,
+                GroupResources.own(
+                        config,
+                        Optional.of(network).filter(_ -> !config.self().name().equals("c"))));
+    }
+
+    @AfterAll
+    void stop() {
+        groups.forEach(group -> group.forEach(TestNode::close));
+        cluster.close();
+    }
+
+    private static LockedNode raft(TestNode member) {
+        return (LockedNode)
+                NodeManager.getInstance()
+                        .get(member.network().clusterId(), JRaftOptions.peer(member.node()));
+    }
+
+    @Test
+    void everyReplicaAppliesInOrderAfterItsOwnThreadsHaveEnded() {
+        List<String> texts = IntStream.range(0, 200).mapToObj(i -> "text " + i).toList();
+        for (TestNode member : groups.getFirst()) {
+            var threads =
+                    (Queue<?>)
+                            PrivateField.read(
+                                    raft(member), "fsmCaller", "disruptor", "executor", "threads");
+            Background.until(() -> !((Thread) threads.element()).isAlive());
+        }
+
+        groups.stream()
+                .flatMap(group -> texts.stream().map(group.getFirst()::propose))
+                .toList()
+                .forEach(TestNode::get);
+
+        for (List<TestNode> group : groups) {
+            for (TestNode member : group) {
+                Background.until(() -> member.machine().applied().contains(texts.getLast()));
+                assertThat(member.machine().applied()).containsSequence(texts);
+            }
+        }
+    }
+
+    @Test
+    void theHeartbeatsOfSeveralGroupsShareAMessage() {
+        Background.until(() -> {
+            groups.stream()
+                    .map(group -> group.getFirst().consensus().barrier())
+                    .toList()
+                    .forEach(TestNode::get);
+            return mostMerged.get() >= GROUPS / 2;
+        });
+
+        assertThat(mostMerged).hasValueGreaterThanOrEqualTo(GROUPS / 2);
+    }
+
+    // JRaft holds that lock while it waits for the disk to store a vote.
+    @Test
+    void followersThatAreLockedHoldUpNeitherAppendsNorHeartbeatsOfAnotherGroup() {
+        List<List<TestNode>> blocked = groups.subList(1, GROUPS);
+        List<Lock> locks =
+                blocked.stream()
+                        .flatMap(group -> group.stream().skip(1))
+                        .map(member -> (Lock) PrivateField.read(raft(member), "writeLock"))
+                        .toList();
+        List<CompletableFuture<?>> waiting = new ArrayList<>();
+        locks.forEach(Lock::lock);
+        try {
+            blocked.forEach(group -> waiting.add(group.getFirst().propose("blocked")));
+            blocked.forEach(group -> waiting.add(group.getFirst().consensus().barrier()));
+
+            TestNode free = groups.getFirst().getFirst();
+            TestNode.get(free.propose("free"));
+            TestNode.get(free.consensus().barrier());
+
+            assertThat(waiting).noneMatch(CompletableFuture::isDone);
+        } finally {
+            locks.forEach(Lock::unlock);
+        }
+        waiting.forEach(TestNode::get);
+        blocked.forEach(group ->
+                Background.until(() -> group.getLast().machine().applied().contains("blocked")));
+    }
+}

@@ -1,0 +1,84 @@
+package proglog.consensus.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import proglog.Background;
+import proglog.consensus.TestNode;
+
+final class WorkersTest {
+
+    private final CompletableFuture<Void> lock = new CompletableFuture<>();
+
+    @AfterEach
+    void unlock() {
+        lock.complete(null);
+    }
+
+    @Test
+    void aTaskThatAnotherAddsWakesNoThread() {
+        Workers workers = new Workers("test", 1, Duration.ofHours(1));
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+
+        workers.execute(() -> {
+            threads.add(Thread.currentThread());
+            workers.execute(() -> threads.add(Thread.currentThread()));
+        });
+
+        Background.until(() -> threads.size() == 2);
+        assertThat(threads.getLast()).isSameAs(threads.getFirst());
+    }
+
+    @Test
+    void blockedTasksHoldUpNoOtherTask() {
+        Workers workers = new Workers("test", 1, Duration.ofMillis(1));
+        for (int i = 0; i < 100; i++) {
+            workers.execute(lock::join);
+        }
+
+        assertThat(TestNode.get(CompletableFuture.supplyAsync(() -> "ran", workers)))
+                .isEqualTo("ran");
+    }
+
+    @Test
+    void aMailboxKeepsItsOrderBehindABlockedTaskAndAfterAFailure() {
+        Workers workers = new Workers("test", 4, Duration.ofMillis(1));
+        Mailbox mailbox = new Mailbox(workers);
+        List<Integer> ran = new CopyOnWriteArrayList<>();
+        mailbox.execute(lock::join);
+        mailbox.execute(() -> {
+            throw new IllegalStateException("on purpose");
+        });
+        IntStream.range(0, 100).forEach(i -> mailbox.execute(() -> ran.add(i)));
+
+        TestNode.get(CompletableFuture.runAsync(() -> {}, new Mailbox(workers)));
+        assertThat(ran).isEmpty();
+        unlock();
+
+        Background.until(() -> mailbox.size() == 0);
+        assertThat(ran).hasSize(100).isSorted();
+    }
+
+    @Test
+    void electionsThatWaitForTheDiskHoldUpNoOtherElection() {
+        JRaftOptions.size();
+        var timer = NodeImpl.TIMER_FACTORY.getElectionTimer(true, "test");
+        CompletableFuture<String> other = new CompletableFuture<>();
+        for (int i = 0; i <= Runtime.getRuntime().availableProcessors(); i++) {
+            timer.newTimeout(_ -> lock.join(), 0, TimeUnit.MILLISECONDS);
+        }
+
+        timer.newTimeout(_ -> other.complete("ran"), 1, TimeUnit.MILLISECONDS);
+
+        assertThat(TestNode.get(other)).isEqualTo("ran");
+        timer.stop();
+    }
+}
