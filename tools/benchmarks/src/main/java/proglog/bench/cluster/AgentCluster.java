@@ -26,8 +26,16 @@ public final class AgentCluster implements AutoCloseable {
     private final Parts parts;
     private final List<BenchProcess> nodes;
     private final Proglog client;
+    private final List<Starter> starters;
 
-    private AgentCluster(Parts parts, List<BenchProcess> nodes, Proglog client) {
+    private interface Starter {
+        /// Starts the node, and waits until it is ready.
+        BenchProcess start() throws IOException, InterruptedException;
+    }
+
+    private AgentCluster(
+            Parts parts, List<BenchProcess> nodes, List<Starter> starters, Proglog client) {
+        this.starters = starters;
         this.parts = parts;
         this.nodes = nodes;
         this.client = client;
@@ -37,12 +45,19 @@ public final class AgentCluster implements AutoCloseable {
     /// list.
     static AgentCluster start(Path directory, String classPath)
             throws IOException, InterruptedException {
+        return start(directory, classPath, List.of());
+    }
+
+    /// The same with further JVM `flags`.
+    static AgentCluster start(Path directory, String classPath, List<String> flags)
+            throws IOException, InterruptedException {
         Parts parts = new Parts();
         try {
             LoopbackTls tls =
                     parts.add(LoopbackTls.create(directory.resolve("certs")), LoopbackTls::close);
             List<Ports> ports = Ports.free(BenchCluster.NODES);
             List<BenchProcess> nodes = new ArrayList<>();
+            List<Starter> starters = new ArrayList<>();
             for (Ports own : ports) {
                 String name = "node-" + nodes.size();
                 Path place = Files.createDirectories(directory.resolve(name));
@@ -54,24 +69,39 @@ public final class AgentCluster implements AutoCloseable {
                                 : "--start-join-addrs=%s:%s"
                                         .formatted(HOST, ports.getFirst().gossip()));
                 File output = place.resolve("said").toFile();
-                BenchProcess node =
-                        parts.add(
-                                BenchProcess.start(
-                                        output, List.of(), classPath, Main.class, arguments),
-                                BenchProcess::close);
-                nodes.add(node);
-                awaitReady(node, own, output);
+                starters.add(() -> {
+                    BenchProcess node =
+                            parts.add(
+                                    BenchProcess.start(
+                                            output, flags, classPath, Main.class, arguments),
+                                    BenchProcess::close);
+                    awaitReady(node, own, output);
+                    return node;
+                });
+                nodes.add(starters.getLast().start());
             }
             String target =
                     ports.stream()
                             .map(own -> HOST + ":" + own.rpc())
                             .collect(Collectors.joining(",", "proglog:///", ""));
             return new AgentCluster(
-                    parts, nodes, parts.add(Proglog.connect(target, tls.client()), Proglog::close));
+                    parts,
+                    nodes,
+                    starters,
+                    parts.add(Proglog.connect(target, tls.client()), Proglog::close));
         } catch (IOException | InterruptedException | RuntimeException failure) {
             parts.close();
             throw failure;
         }
+    }
+
+    /// The class path of this process with chapter 10 first, so that a node logs as it usually
+    /// does.
+    static String ownClassPath() {
+        URI chapter =
+                URI.create(
+                        Main.class.getProtectionDomain().getCodeSource().getLocation().toString());
+        return Path.of(chapter) + File.pathSeparator + System.getProperty("java.class.path");
     }
 
     /// The arguments of a node with its files in `place`, but for its name and how it joins.
@@ -111,6 +141,11 @@ public final class AgentCluster implements AutoCloseable {
         } catch (IOException _) {
             return false; // not there yet
         }
+    }
+
+    /// Starts a node that has ended again, and waits until it is ready.
+    void restart(int node) throws IOException, InterruptedException {
+        nodes.set(node, starters.get(node).start());
     }
 
     Proglog client() {

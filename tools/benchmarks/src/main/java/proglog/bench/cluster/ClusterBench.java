@@ -81,6 +81,7 @@ public final class ClusterBench extends Bench {
         all.put("catch-up", () -> FollowerCatchUp.afterPause(clusters, recordings));
         all.put("long-log", () -> new LongLog(clusters, recordings));
         all.put("logs", () -> new NamedLogLoads(checkout));
+        all.put("partitions", ManyPartitions::new);
         return all;
     }
 }

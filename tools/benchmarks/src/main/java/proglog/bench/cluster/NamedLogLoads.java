@@ -16,9 +16,7 @@ import proglog.bench.BenchAccessList;
 import proglog.bench.BenchProcess;
 import proglog.bench.Figure;
 import proglog.bench.Measurement;
-import proglog.bench.ProcessorTime;
 import proglog.bench.RawFiles;
-import proglog.bench.ResidentMemory;
 import proglog.bench.Rounds;
 import proglog.bench.Samples;
 import proglog.bench.Scale;
@@ -36,16 +34,14 @@ import proglog.loadbalance.Proglog;
 record NamedLogLoads(Optional<Path> checkout) implements Measurement {
 
     private static final int BUSY = 16;
-    private static final int IDLE = 50;
+
     private static final int SENT_AT_ONCE = 100;
     private static final Duration TURN = Duration.ofSeconds(2);
 
     @Override
     public List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException {
         List<Figure> figures = new ArrayList<>();
-        try (AgentCluster cluster = start(scratch, List.of())) {
-            figures.addAll(idle(cluster, scale));
-        }
+
         try (AgentCluster cluster =
                 start(scratch, IntStream.range(0, BUSY).mapToObj(i -> "busy-" + i).toList())) {
             if (checkout.isPresent()) {
@@ -59,87 +55,8 @@ record NamedLogLoads(Optional<Path> checkout) implements Measurement {
     private static AgentCluster start(Scratch scratch, List<String> logs)
             throws IOException, InterruptedException {
         Path directory = Files.createDirectories(scratch.next());
-        BenchAccessList.writeForRoot(directory, logs.isEmpty() ? idleNames() : logs);
-        return AgentCluster.start(directory, System.getProperty("java.class.path"));
-    }
-
-    private static List<String> idleNames() {
-        return IntStream.range(0, IDLE).mapToObj(i -> "idle-" + i).toList();
-    }
-
-    /// What one node uses on average while no client calls.
-    private record Use(double cores, double residentMiB) {
-
-        static Use of(AgentCluster cluster, Scale scale) throws IOException, InterruptedException {
-            Thread.sleep(scale.warmUp()); // the JIT compilers finish
-            List<Long> nodes = cluster.pids();
-            Duration before = ProcessorTime.of(nodes);
-            long start = System.nanoTime();
-            Thread.sleep(scale.timeBudget());
-            double used = ProcessorTime.of(nodes).minus(before).toNanos() / 1e9;
-            return new Use(
-                    used / RawFiles.seconds(start) / nodes.size(),
-                    ResidentMemory.mebibytes(nodes) / nodes.size());
-        }
-    }
-
-    private static List<Figure> idle(AgentCluster cluster, Scale scale)
-            throws IOException, InterruptedException {
-        var _ = cluster.client().log().append(Bytes.EMPTY);
-        Use without = Use.of(cluster, scale);
-        List<NamedLog> logs = new ArrayList<>();
-        List<Double> seconds = new ArrayList<>();
-        for (String name : idleNames()) {
-            long start = System.nanoTime();
-            logs.add(cluster.client().logs().create(name));
-            var _ = logs.getLast().append(Message.of("first"));
-            seconds.add(RawFiles.seconds(start));
-        }
-        Use with = Use.of(cluster, scale);
-        return List.of(
-                Figure.of(
-                        "logs-first-append",
-                        "from asking for a new log until it has acknowledged an append",
-                        "s",
-                        Samples.of(seconds, each -> each),
-                        Map.of()),
-                Figure.of(
-                        "logs-idle",
-                        "processor time that %s idle logs add to a node".formatted(IDLE),
-                        "cores",
-                        Samples.of(with.cores() - without.cores()),
-                        Map.of("withoutCores", without.cores())),
-                Figure.of(
-                        "logs-idle-memory",
-                        "resident memory that they add, without mapped files",
-                        "MiB",
-                        Samples.of(with.residentMiB() - without.residentMiB()),
-                        Map.of("withoutMiB", without.residentMiB())),
-                failover(cluster, logs));
-    }
-
-    // The first node has bootstrapped the cluster, so it also leads the default log.
-    private static Figure failover(AgentCluster cluster, List<NamedLog> logs) {
-        long led =
-                cluster.client().logs().list().getLogsList().stream()
-                        .filter(log -> log.getLeader().equals("node-0"))
-                        .count();
-        BenchProcess first = cluster.nodes().getFirst();
-        long start = System.nanoTime();
-        first.kill();
-        logs.stream()
-                .map(log ->
-                        CompletableFuture.supplyAsync(
-                                () -> log.append(Message.of("after")), Thread::startVirtualThread))
-                .toList()
-                .forEach(CompletableFuture::join);
-        return Figure.of(
-                "logs-failover",
-                "kill -9 of a node until each of %s logs has acknowledged an append"
-                        .formatted(IDLE),
-                "s",
-                Samples.of(RawFiles.seconds(start)),
-                Map.of("ledLogs", (double) led));
+        BenchAccessList.writeForRoot(directory, logs);
+        return AgentCluster.start(directory, AgentCluster.ownClassPath());
     }
 
     private Figure againstCheckout(AgentCluster ours, Scratch scratch, Scale scale)
@@ -169,8 +86,14 @@ record NamedLogLoads(Optional<Path> checkout) implements Measurement {
 
     private static List<Figure> spread(Proglog client, Scale scale)
             throws IOException, InterruptedException {
-        List<NamedLog> logs =
-                IntStream.range(0, BUSY).mapToObj(i -> client.logs().create("busy-" + i)).toList();
+        List<NamedLog> logs = new ArrayList<>();
+        List<Double> seconds = new ArrayList<>();
+        while (logs.size() < BUSY) {
+            long start = System.nanoTime();
+            logs.add(client.logs().create("busy-" + logs.size()));
+            var _ = logs.getLast().append(Message.of("first"));
+            seconds.add(RawFiles.seconds(start));
+        }
         Rounds rounds =
                 warm(
                         scale,
@@ -178,6 +101,12 @@ record NamedLogLoads(Optional<Path> checkout) implements Measurement {
                         () -> namedRate(logs.subList(0, 1)),
                         () -> defaultRate(client));
         return List.of(
+                Figure.of(
+                        "logs-first-append",
+                        "from asking for a new log until it has acknowledged an append",
+                        "s",
+                        Samples.of(seconds, each -> each),
+                        Map.of()),
                 Figure.of(
                         "logs-spread",
                         "100-byte records in batches: spread over %s named logs, over one"
