@@ -27,7 +27,7 @@ podManagementPolicy: Parallel
 config: {}
 #  election-timeout: 2s
 #  retain-bytes: 100GiB # for each log
-#  max-log-copies: 100
+#  max-log-copies: 400
 
 # The access list. Default: the image's, in which root may do everything.
 acl:

@@ -97,7 +97,7 @@ public enum Setting {
     RETAIN_BYTES(
             SettingType.BYTES, "0", "delete the oldest records above this total size; 0: never"),
     RETAIN_AGE(SettingType.TIME, "0s", "delete records that are older; 0s: never"),
-    MAX_LOG_COPIES(SettingType.LIMIT, "64", "how many copies of named logs the node may have"),
+    MAX_LOG_COPIES(SettingType.LIMIT, "256", "how many copies of named logs the node may have"),
     DRAIN_DELAY(
             SettingType.TIME,
             "0s",

@@ -224,13 +224,13 @@ final class EveryDoorTest {
 
     @Test
     void aRefusalNamesTheLimitAndTheWayOut() {
-        int free = 64 - root.logs().list().getLogsCount();
+        int free = 256 - root.logs().list().getLogsCount();
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> root.logs().create("many", Retention.getDefaultInstance(), 1000))
                 .withMessageContainingAll(
                         "only %s of 1000 partitions fit".formatted(free),
-                        "64 on a",
+                        "256 on a",
                         "raise max-log-copies");
     }
 }

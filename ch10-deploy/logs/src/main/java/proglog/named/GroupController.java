@@ -64,7 +64,9 @@ final class GroupController {
     }
 
     /// Begins the step that is due for `log`, if there is one.
-    void look(LogState log) {
+    ///
+    /// @param leaderless how many of the node's logs need a leader
+    void look(LogState log, long leaderless) {
         Leadership now = raft.leadership();
         isOrphaned =
                 !now.isSelf()
@@ -78,7 +80,7 @@ final class GroupController {
                 reports.leadersEnd(log, now.term()));
         long term = JRaftGroups.term(raft); // above that of the last leader during an election
         turns.see(term, System.nanoTime());
-        if (isItsTurn(log, term)) {
+        if (isItsTurn(log, term, leaderless)) {
             begin(log, () -> JRaftGroups.standForElection(raft, term));
         } else if (now.isSelf() && pause.hasPassed() && !isBusy.get()) {
             if (voterChange(log).isPresent()) {
@@ -107,7 +109,11 @@ final class GroupController {
                 .isPresent();
     }
 
-    private boolean isItsTurn(LogState log, long term) {
+    private boolean isItsTurn(LogState log, long term, long leaderless) {
+        if (!isOrphaned) {
+            turns.disagree();
+            return false;
+        }
         List<String> voters =
                 log.getCopiesList().stream()
                         .filter(Assignments::votes)
@@ -117,8 +123,7 @@ final class GroupController {
                 voters.stream()
                         .filter(name ->
                                 name.equals(node.name())
-                                        ? isOrphaned
-                                        : reports.open(log, name)
+                                        || reports.open(log, name)
                                                 .filter(CopyReport::getIsOrphaned)
                                                 .isPresent())
                         .toList();
@@ -127,14 +132,20 @@ final class GroupController {
             return false;
         }
         // In a new log, a copy that is still being opened keeps its turn. If another one took it,
-        // the log would change its leader again a few seconds later.
+        // the log would change its leader again a few seconds later. A longer log comes first, for
+        // a replica that lacks entries would not be elected.
         List<String> inLine =
                 voters.stream()
                         .filter(name ->
                                 orphans.contains(name)
                                         || (term == 0 && reports.of(name).isPresent()))
+                        .sorted(
+                                Comparator.comparingLong(name ->
+                                        -reports.open(log, name)
+                                                .map(CopyReport::getNext)
+                                                .orElse(0L)))
                         .toList();
-        return turns.takeTurn(inLine.indexOf(node.name()), System.nanoTime());
+        return turns.takeTurn(inLine.indexOf(node.name()), leaderless, System.nanoTime());
     }
 
     // The catalogue may be behind that of the last leader.

@@ -39,7 +39,8 @@ import proglog.security.Authorizer;
 /// [#start]. For many threads, except [#start] and [#close].
 public final class NamedLogs implements AutoCloseable {
 
-    private static final int OPENED_AT_ONCE = 3;
+    private static final int OPENED_AT_ONCE =
+            Math.clamp(2L * Runtime.getRuntime().availableProcessors(), 3, 8);
     private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
 
     private final Semaphore events = new Semaphore(0);

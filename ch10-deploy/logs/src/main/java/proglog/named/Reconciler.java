@@ -3,6 +3,7 @@ package proglog.named;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class Reconciler {
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final Duration EAGER_PERIOD = Duration.ofMillis(50); // while things change
     private static final Duration EAGER = Duration.ofSeconds(1);
+    private static final Duration REST_PER_REPLICA = Duration.ofNanos(500_000);
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
     private static final Duration CLOSE = Duration.ofSeconds(5);
 
@@ -59,7 +61,10 @@ final class Reconciler {
             } catch (IOException | RuntimeException failure) {
                 logger.debug("the copies could not be looked at", failure);
             }
-            if (events.tryAcquire(period().toNanos(), TimeUnit.NANOSECONDS)) {
+            // Each replica has events, and each look is at all replicas.
+            Duration rest = REST_PER_REPLICA.multipliedBy(copies.size());
+            Thread.sleep(rest);
+            if (events.tryAcquire(period().minus(rest).toNanos(), TimeUnit.NANOSECONDS)) {
                 events.drainPermits();
                 eager = Deadline.after(EAGER);
             }
@@ -89,10 +94,14 @@ final class Reconciler {
         }
         CatalogueState all = node.catalogue().state();
         copies.values().removeIf(ReplicaLifecycle::isDeleted);
+        Map<Long, LogState> assigned = new HashMap<>();
         all.getLogsMap().values().stream()
                 .filter(log -> Assignments.on(log, node.name()).isPresent())
-                .forEach(log -> keep(log.getId()));
-        copies.values().forEach(ReplicaLifecycle::look);
+                .forEach(log -> assigned.put(log.getId(), log));
+        assigned.keySet().forEach(this::keep);
+        long leaderless =
+                orphans + copies.values().stream().filter(copy -> copy.open().isEmpty()).count();
+        copies.forEach((id, copy) -> copy.look(Optional.ofNullable(assigned.get(id)), leaderless));
         noteOrphans();
         reassignments.look(all);
         sweep(all);
@@ -153,7 +162,7 @@ final class Reconciler {
             ReplicaLifecycle copy = copies.get(log.getId());
             if (copy != null) {
                 report.putCopies(
-                        copy.open().map(Replica::group).orElse(Assignments.group(log)),
+                        copy.open().map(Replica::group).orElseGet(() -> Assignments.group(log)),
                         copy.report(isDetailed));
             }
         }

@@ -30,17 +30,28 @@ final class ReplicaLifecycle {
     private final long id;
     private final ReplicaFiles files;
     private final AtomicBoolean isBusy = new AtomicBoolean();
-    // These are written by the thread of the step.
-    private volatile Optional<Replica> open = Optional.empty();
-    private volatile String problem = "";
-    private volatile Deadline pause = Deadline.after(Duration.ZERO);
-    private volatile Optional<LogState> waitsIn =
-            Optional.empty(); // nothing to do until it changes
-    private volatile boolean wasOpen;
-    private volatile boolean isDeleted;
-    private volatile boolean isClosed; // set once, by close
-    private volatile Optional<Thread> lastStep =
-            Optional.empty(); // written by the reconciler's thread
+    private volatile State state = new Closed(); // written under this
+    private boolean wasOpen; // by the thread of the step
+    private Optional<Thread> lastStep = Optional.empty(); // by the reconciler's thread
+
+    private sealed interface State {}
+
+    /// The next step is due.
+    private record Closed() implements State {}
+
+    /// The last step has failed, and the next one is due at `retry`.
+    private record Failed(String problem, Deadline retry) implements State {}
+
+    /// No step is due while the catalogue has `log`.
+    private record Waiting(LogState log) implements State {}
+
+    private record Open(Replica replica) implements State {}
+
+    /// The files are gone. No step follows.
+    private record Deleted() implements State {}
+
+    /// The node stops. No state follows.
+    private record Stopped() implements State {}
 
     ReplicaLifecycle(ReplicaContext node, long id) {
         this.node = node;
@@ -49,31 +60,43 @@ final class ReplicaLifecycle {
     }
 
     Optional<Replica> open() {
-        return open;
+        return state instanceof Open(Replica replica) ? Optional.of(replica) : Optional.empty();
     }
 
     /// Whether its files are gone, and nothing more will happen.
     boolean isDeleted() {
-        return isDeleted && !isBusy.get();
+        return state instanceof Deleted && !isBusy.get();
     }
 
     /// Begins the step that is due, if there is one. For the reconciler's thread.
-    void look() {
-        if (isClosed || isDeleted || isBusy.get()) {
+    ///
+    /// @param seen the log, if the catalogue placed it on this node a moment ago
+    /// @param leaderless how many of the node's logs need a leader
+    void look(Optional<LogState> seen, long leaderless) {
+        if (isBusy.get()) {
             return;
         }
-        Optional<LogState> log = wanted();
-        Optional<Replica> now = open;
+        // The last step may have used a later catalogue.
+        Optional<LogState> log =
+                seen.flatMap(node.catalogue()::current)
+                        .filter(now -> Assignments.on(now, node.name()).isPresent())
+                        .or(this::wanted);
         boolean standsBack = log.filter(this::standsBack).isPresent();
-        if (standsBack && now.isEmpty()) {
-            return;
-        }
-        if (!standsBack && now.isPresent() && log.filter(now.get()::matches).isPresent()) {
-            now.get().configure(log.get());
-            now.get().controller().look(log.get());
-        } else if (pause.hasPassed()
-                && (log.isEmpty() || !log.equals(waitsIn))
-                && isBusy.compareAndSet(false, true)) {
+        boolean isDue =
+                switch (state) {
+                    case Open(Replica replica)
+                            when !standsBack && log.filter(replica::matches).isPresent() -> {
+                        replica.configure(log.get());
+                        replica.controller().look(log.get(), leaderless);
+                        yield false;
+                    }
+                    case Open _ -> true;
+                    case Closed _ -> !standsBack;
+                    case Failed failed -> !standsBack && failed.retry().hasPassed();
+                    case Waiting waiting -> !standsBack && !log.equals(Optional.of(waiting.log()));
+                    case Deleted _, Stopped _ -> false;
+                };
+        if (isDue && isBusy.compareAndSet(false, true)) {
             // Not a virtual thread: a disk that hangs would hold its carrier.
             lastStep = Optional.of(Thread.ofPlatform().daemon().name("log-copy").start(this::step));
         }
@@ -97,29 +120,31 @@ final class ReplicaLifecycle {
 
     private void step() {
         try {
-            Optional<String> failure = open.flatMap(Replica::failure);
-            shut();
-            waitsIn = Optional.empty();
+            Optional<String> failure = open().flatMap(Replica::failure);
+            if (state instanceof Open) {
+                wasOpen = true;
+                become(new Closed());
+            }
             Optional<LogState> log = wanted();
             if (log.isEmpty()) {
                 discard();
-                isDeleted = true;
+                become(new Deleted());
             } else if (failure.isPresent()) {
                 throw new IOException(failure.get());
-            } else if (!standsBack(log.get())) {
-                advance(log.get(), Assignments.on(log.get(), node.name()).orElseThrow());
+            } else if (standsBack(log.get())) {
+                become(new Closed());
+            } else {
+                become(advance(log.get(), Assignments.on(log.get(), node.name()).orElseThrow()));
             }
-            problem = "";
         } catch (IOException | RuntimeException failure) {
-            pause = Deadline.after(AFTER_FAILURE);
             String reason = String.valueOf(failure.getMessage());
-            if (!reason.equals(problem) && !isClosed) {
+            if (!reason.equals(problem()) && !(state instanceof Stopped)) {
                 logger.warn(
                         "the copy in {} does not work, trying again: {}",
                         files.directory(),
                         reason);
             }
-            problem = reason;
+            become(new Failed(reason, Deadline.after(AFTER_FAILURE)));
         } finally {
             isBusy.set(false);
             node.wakeUp().run();
@@ -147,7 +172,7 @@ final class ReplicaLifecycle {
         }
     }
 
-    private void advance(LogState log, CopyState copy) throws IOException {
+    private State advance(LogState log, CopyState copy) throws IOException {
         boolean isClaimed =
                 files.ticket().equals(Optional.of(copy.getTicket()))
                         && (files.hasLog() || files.isUnopened());
@@ -156,10 +181,11 @@ final class ReplicaLifecycle {
         } else if (!isClaimed && !copy.getIsLeaving()) {
             claim(log, copy);
         } else if (isClaimed && copy.getPhase() != Phase.PHASE_FENCED) {
-            open(log, copy);
+            return open(log, copy);
         } else {
-            waitsIn = Optional.of(log);
+            return new Waiting(log);
         }
+        return new Closed();
     }
 
     // Only a founder that has never had a ticket is known never to have voted. A ticket whose
@@ -207,7 +233,7 @@ final class ReplicaLifecycle {
                                         own -> own.setTicket(ticket).setPhase(Phase.PHASE_VOTER)));
     }
 
-    private void open(LogState log, CopyState copy) throws IOException {
+    private State open(LogState log, CopyState copy) throws IOException {
         node.opening().acquireUninterruptibly();
         try {
             if (files.hasConflictNote()) {
@@ -219,9 +245,8 @@ final class ReplicaLifecycle {
             if (log.getCopiesCount() > 1) {
                 files.requireVote(node.config(log, copy));
             }
-            if (!isClosed) {
-                open = Optional.of(Replica.open(node, log, copy));
-                files.markOpened();
+            if (!(state instanceof Stopped)) {
+                return opened(Replica.open(node, log, copy));
             }
         } catch (CorruptLogException damage) {
             repair(log, damage);
@@ -233,8 +258,16 @@ final class ReplicaLifecycle {
         } finally {
             node.opening().release();
         }
-        if (isClosed) {
-            shut();
+        return new Closed();
+    }
+
+    private Open opened(Replica replica) throws IOException {
+        try {
+            files.markOpened();
+            return new Open(replica);
+        } catch (IOException failure) {
+            replica.close();
+            throw failure;
         }
     }
 
@@ -282,32 +315,40 @@ final class ReplicaLifecycle {
         }
     }
 
-    private synchronized void shut() {
-        Optional<Replica> left = open;
-        wasOpen |= left.isPresent();
-        open = Optional.empty();
-        left.ifPresent(Replica::close);
+    // Closes the replica that is left behind, or that was opened too late.
+    private synchronized void become(State next) {
+        State left = next;
+        if (!(state instanceof Stopped)) {
+            left = state;
+            state = next;
+        }
+        if (left instanceof Open(Replica replica)) {
+            replica.close();
+        }
     }
 
     /// What to tell other nodes.
     CopyReport report(boolean isDetailed) {
-        return open.map(copy -> copy.report(isDetailed))
-                .orElseGet(() -> CopyReport.newBuilder().setProblem(closedProblem()).build());
+        return open().map(copy -> copy.report(isDetailed))
+                .orElseGet(() -> CopyReport.newBuilder().setProblem(problem()).build());
     }
 
-    private String closedProblem() {
-        boolean isLost =
-                waitsIn.flatMap(log -> Assignments.on(log, node.name()))
-                        .filter(Assignments::votes)
-                        .isPresent();
-        return isLost ? "it has lost its files, and is leaving" : problem;
+    private String problem() {
+        return switch (state) {
+            case Failed failed -> failed.problem();
+            case Waiting(LogState log)
+                    when Assignments.on(log, node.name()).filter(Assignments::votes).isPresent() ->
+                    "it has lost its files, and is leaving";
+            case Waiting _, Closed _, Open _, Deleted _, Stopped _ -> "";
+        };
     }
 
     /// Closes the log, and keeps its files. Returns the threads that do so, and that finish a step:
     /// until they have ended, the files may change. No look may follow.
     Stream<Thread> close() {
-        isClosed = true;
-        Thread closing = Thread.ofPlatform().daemon().name("log-close").start(this::shut);
+
+        Thread closing =
+                Thread.ofPlatform().daemon().name("log-close").start(() -> become(new Stopped()));
         return Stream.concat(Stream.of(closing), lastStep.stream());
     }
 }

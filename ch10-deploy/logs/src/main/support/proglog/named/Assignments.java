@@ -13,7 +13,7 @@ final class Assignments {
 
     /// The name of the Raft group of `log`.
     static String group(LogState log) {
-        return "log-%s-%s".formatted(Long.toHexString(log.getId()), log.getGeneration());
+        return "log-" + Long.toHexString(log.getId()) + "-" + log.getGeneration();
     }
 
     /// Which cluster has created the log `id`.

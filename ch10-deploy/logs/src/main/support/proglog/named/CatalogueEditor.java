@@ -25,12 +25,17 @@ import proglog.named.v1.ReadCatalogueRequest;
 ///
 /// @param cluster the consensus of the default log
 /// @param network the group on which nodes serve `named.v1.Nodes`
-record CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
+record CatalogueEditor(
+        Catalogue catalogue, Consensus<?> cluster, PeerNetwork network, CombinedEdits edits) {
 
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration CALL = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(50);
+
+    CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
+        this(catalogue, cluster, network, new CombinedEdits());
+    }
 
     /// The catalogue with every change that was committed before this call.
     CatalogueState current(Deadline deadline) {
@@ -130,17 +135,12 @@ record CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork ne
 
     /// Applies `change` to `log`, unless that is deleted or has begun anew.
     void edit(LogState log, UnaryOperator<LogState> change) {
-        var _ =
-                edit(
-                        log.getName(),
-                        all ->
-                                Optional.ofNullable(all.getLogsMap().get(log.getName()))
-                                        .map(now ->
-                                                Assignments.group(now)
-                                                                .equals(Assignments.group(log))
-                                                        ? change.apply(now)
-                                                        : now),
-                        Deadline.never());
+        edits.make(
+                log,
+                change,
+                wanted -> {
+                    var _ = edit(log.getName(), wanted, false, Deadline.never());
+                });
     }
 
     private static Change change(CatalogueState before, CatalogueState after, boolean isOfTopic) {

@@ -9,11 +9,17 @@ import java.util.Optional;
 /// That they agree takes the place of Raft's pre-vote: a node that is cut off deposes no leader.
 /// The copies stand in turns, for the first may lack entries. A copy that hears of an election lets
 /// a turn pass, for it may not know the winner yet, and would depose it.
+///
+/// A turn is longer while many of the node's logs need a leader. Their elections share a disk and
+/// the CPUs, and a second candidate would only add to the work that delays the first.
 final class ElectionTurns {
 
     private static final long FIRST_TURN_NANOS = Duration.ofMillis(200).toNanos();
     private static final long TURN_NANOS = Duration.ofMillis(700).toNanos();
 
+    private static final long NANOS_PER_OTHER_LOG = Duration.ofMillis(25).toNanos();
+
+    private long turnNanos = TURN_NANOS;
     private long term;
     private Optional<Long> termSince = Optional.empty(); // empty if it was opened in that term
     private Optional<Long> agreedSince = Optional.empty();
@@ -28,6 +34,7 @@ final class ElectionTurns {
     void disagree() {
         agreedSince = Optional.empty();
         elections = 0;
+        turnNanos = TURN_NANOS;
     }
 
     /// The copy is in `current` at `nanos`.
@@ -41,15 +48,17 @@ final class ElectionTurns {
     /// Whether the copy stands at `nanos`.
     ///
     /// @param place its place among the copies that may stand, from 0
-    boolean takeTurn(int place, long nanos) {
+    /// @param leaderless how many of the node's logs need a leader
+    boolean takeTurn(int place, long leaderless, long nanos) {
+        turnNanos = Math.max(turnNanos, TURN_NANOS + (leaderless - 1) * NANOS_PER_OTHER_LOG);
         long since = agreedSince.orElse(nanos);
         agreedSince = Optional.of(since);
         // Each round takes longer, for an election on a busy machine may need more than one turn.
         long round = (long) Placement.COPIES * elections * (elections + 1) / 2;
         long turn = place * (elections + 1L) + round;
         boolean isDue =
-                nanos - since >= (term == 0 ? 0 : FIRST_TURN_NANOS) + turn * TURN_NANOS
-                        && termSince.filter(heard -> nanos - heard < TURN_NANOS).isEmpty();
+                nanos - since >= (term == 0 ? 0 : FIRST_TURN_NANOS) + turn * turnNanos
+                        && termSince.filter(heard -> nanos - heard < turnNanos).isEmpty();
         elections += isDue ? 1 : 0;
         return isDue;
     }

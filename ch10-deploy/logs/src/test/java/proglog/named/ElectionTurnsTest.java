@@ -49,10 +49,23 @@ final class ElectionTurnsTest {
         assertThat(stands(turns, 0, 5000, 6000)).containsExactly(5200);
     }
 
+    @Test
+    void manyElectionsDelayOnlyTheSecondCandidateAndOnlyUntilALeaderIsFound() {
+        ElectionTurns first = new ElectionTurns(4);
+        ElectionTurns second = new ElectionTurns(4);
+        assertThat(first.takeTurn(0, 81, 0)).isFalse();
+        assertThat(second.takeTurn(1, 81, 0)).isFalse();
+
+        assertThat(stands(first, 0, 0, 4000)).containsExactly(200);
+        assertThat(stands(second, 1, 0, 4000)).containsExactly(2900);
+        second.disagree();
+        assertThat(stands(second, 1, 5000, 6000)).containsExactly(5900);
+    }
+
     // The milliseconds at which it stands, when it is asked every 50.
     private static List<Integer> stands(ElectionTurns turns, int place, int from, int to) {
         return IntStream.iterate(from, millis -> millis < to, millis -> millis + 50)
-                .filter(millis -> turns.takeTurn(place, nanos(millis)))
+                .filter(millis -> turns.takeTurn(place, 1, nanos(millis)))
                 .boxed()
                 .toList();
     }
