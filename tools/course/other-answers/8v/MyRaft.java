@@ -205,7 +205,8 @@ public final class MyRaft implements RaftServer {
 
     @Override
     public boolean propose(LogEntry.Content content) {
-        if (role instanceof Leader) {
+        if (role instanceof Leader leader) {
+            leader.acked().keySet().retainAll(voters());
             log.add(new LogEntry(log.size(), term, content));
             flush();
         }

@@ -100,7 +100,8 @@ final class MessageNarrator {
     private String entries(AppendEntries request) {
         String leader = request.leaderId();
         long prev = request.prevLogIndex();
-        if (move.breach().isPresent()) {
+        boolean lacksPrevious = !after.has(prev, request.prevLogTerm());
+        if (move.breach().isPresent() || (lacksPrevious && move.answer().isEmpty())) {
             return "%s hears from %s, the leader of term %s: after index %s of term %s come entries up to index %s. Its commit index is %s."
                     .formatted(
                             name,
@@ -111,7 +112,7 @@ final class MessageNarrator {
                             prev + request.entries().size(),
                             request.leaderCommit());
         }
-        if (!after.has(prev, request.prevLogTerm())) {
+        if (lacksPrevious) {
             return "%s hears %s, the leader of term %s. It refuses, because it has no entry of term %s at index %s."
                     .formatted(name, leader, after.term(), request.prevLogTerm(), prev);
         }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,21 +62,31 @@ public abstract class ClusterChecks extends RaftChecks {
     void growsFromOneRealNodeToThree(@TempDir Path folder) throws IOException {
         requireNoEarlierFailure();
         List<ClusterNode> nodes = Engines.localNodes("a", "b", "c");
-        List<String> onC = new CopyOnWriteArrayList<>();
         List<String> steps = new ArrayList<>();
         try (var a = start(nodes.get(0), nodes.subList(0, 1), folder, new ArrayList<>());
-                var b = start(nodes.get(1), List.of(), folder, new ArrayList<>());
-                var c = start(nodes.get(2), List.of(), folder, onC)) {
-            List<Consensus<Long>> all = List.of(a, b, c);
-            step(steps, "a founds the cluster, and commits red", () -> propose(all, "red"));
-            step(steps, "b becomes a voter", () -> leader(all).addVoter(nodes.get(1)));
-            step(steps, "c becomes a voter", () -> leader(all).addVoter(nodes.get(2)));
-            step(steps, "the leader hands over to b", () -> leader(all).transferLeadership("b"));
-            step(steps, "the new leader commits blue", () -> propose(all, "blue"));
+                var b = start(nodes.get(1), List.of(), folder, new ArrayList<>())) {
+            List<Consensus<Long>> two = List.of(a, b);
+            step(steps, "a founds the cluster, and commits red", () -> propose(two, "red"));
+            step(steps, "b becomes a voter", () -> leader(two).addVoter(nodes.get(1)));
+            step(steps, "the leader hands over to b", () -> leader(two).transferLeadership("b"));
+            step(steps, "the new leader commits blue", () -> propose(two, "blue"));
+            joinAndStop(steps, two, nodes.get(2), folder);
+            step(steps, "c loses its disk, and is removed", () -> leader(two).removeVoter("c"));
+            joinAndStop(steps, two, nodes.get(2), folder);
+        }
+    }
+
+    private void joinAndStop(
+            List<String> steps, List<Consensus<Long>> others, ClusterNode self, Path folder)
+            throws IOException {
+        List<String> applied = new CopyOnWriteArrayList<>();
+        try (var c = start(self, List.of(), folder, applied)) {
+            List<Consensus<Long>> all = List.of(others.get(0), others.get(1), c);
+            step(steps, "c becomes a voter, with an empty log", () -> leader(all).addVoter(self));
             step(steps, "c waits at a barrier", c::barrier);
-            if (!onC.stream().distinct().toList().equals(List.of("red", "blue"))) {
+            if (!applied.stream().distinct().toList().equals(List.of("red", "blue"))) {
                 throw new Story(
-                        "c has applied " + onC + ".", steps, "Apply every entry, in order.");
+                        "c has applied " + applied + ".", steps, "Apply every entry, in order.");
             }
         }
     }
@@ -83,7 +94,8 @@ public abstract class ClusterChecks extends RaftChecks {
     private Consensus<Long> start(
             ClusterNode self, List<ClusterNode> founders, Path folder, List<String> applied)
             throws IOException {
-        var config = ConsensusConfig.of(self, folder.resolve(self.name())).withFounders(founders);
+        Path disk = Files.createTempDirectory(folder, self.name());
+        var config = ConsensusConfig.of(self, disk).withFounders(founders);
         Path certs = Engines.certificates(folder.resolve("certs"));
         return Engines.start(factory, config, certs, new Commands(applied));
     }
@@ -106,7 +118,7 @@ public abstract class ClusterChecks extends RaftChecks {
                             .formatted(LIMIT.toSeconds()),
                     steps,
                     "Does a leader begin its term with a LogEntry.Blank, and apply it? Does it send"
-                            + " to a new voter?");
+                            + " to a new voter, and forget the indexes of a removed one?");
         }
     }
 

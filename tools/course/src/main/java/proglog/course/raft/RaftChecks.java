@@ -66,13 +66,8 @@ public abstract class RaftChecks {
         if (found.isPresent()) {
             Simulator.Run run = found.get();
             String advice =
-                    "%s shows it in a browser. To stop before a step: ./learn run %s %s %s %s"
-                            .formatted(
-                                    Replays.writePage(run),
-                                    stage,
-                                    stage,
-                                    run.name(),
-                                    run.markedStep());
+                    "%s shows it in a browser. To stop before a step: ./learn run 8r %s %s %s"
+                            .formatted(Replays.writePage(run), stage, run.name(), run.markedStep());
             failure =
                     Optional.of(
                             new Story(
