@@ -34,6 +34,7 @@ public abstract class PickingChecks extends BalancerChecks {
 
         requireRoute("Consume", TURN, "b", "b", "b", "c", "c", "c");
         requireRoute("ConsumeStream", TURN, "b", "c");
+        requireRoute("GetServers", "All other calls go to the followers, too.", "b", "c");
         Set<String> servers = new HashSet<>();
         for (int i = 0; i < 40; i++) {
             report("a", "b", "c");

@@ -97,6 +97,12 @@ public abstract class MovingChecks {
         }
         GossipNode b = start("b", "1");
         requireMeeting(a, b, Map.of("a", "1", "b", "1"));
+        cluster.require(
+                NodeChecks.eventually(() ->
+                        !Deadline.after(Duration.ofMillis(600))
+                                .poll(Duration.ofMillis(1), () -> a.members().size() < 2)),
+                "DNS gives the same answers, and a drops b again and again.",
+                "Keep the Swim until an answer changes. Compare addresses with equals.");
 
         cluster.step("both stop");
         a.close();

@@ -91,6 +91,7 @@ final class Schema {
             require(value.asString("").matches(quantity), path + " must be like 1Gi or 500m");
         } else {
             boolean isNumber = type == IntOrString.class && value.isIntegralNumber();
+            require(value.isValueNode(), path + " must be a single value, and is " + value);
             require(value.isString() || isNumber, path + " must be a string; put it in quotes");
         }
         VALUES.forEach((end, values) -> {
