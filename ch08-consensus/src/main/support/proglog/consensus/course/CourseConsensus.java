@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -47,8 +48,12 @@ public final class CourseConsensus<R> implements Consensus<R> {
     }
 
     /// The engine of the node in `config`, in the cluster of `network`. Start it before that.
+    ///
+    /// It runs [Raft], unless the class path provides a [RaftCore.Factory], as `./learn cluster`
+    /// does for a Raft that was written from an empty class.
     public static Engine engine(ConsensusConfig config, PeerNetwork network) {
-        return engine(config, network, Raft::new);
+        var provided = ServiceLoader.load(RaftCore.Factory.class).findFirst();
+        return engine(config, network, provided.orElse(Raft::new));
     }
 
     /// The same with the Raft that `core` starts.

@@ -86,6 +86,24 @@ final class WalkTest {
         assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n");
     }
 
+    // The first road's methods are blank in this project, so only MyRaft can elect a leader.
+    @Test
+    @Timeout(600)
+    void takesTheSecondRoadToTheCluster() throws IOException, InterruptedException {
+        learn("new");
+        learn("solution", "8v", "--take");
+        for (String stage : List.of("8r", "8s", "8t", "8u", "8v")) {
+            learn("check", stage);
+        }
+
+        assertThat(learn("cluster")).contains("your Raft elects the leader");
+        Path words = Files.writeString(folder.resolve("words"), "what I wrote\n");
+        say("proglog", "produce", words.toString());
+        learn("cluster", "kill", "0");
+        say("proglog", "produce", words.toString());
+        assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n".repeat(2));
+    }
+
     @Test
     @Timeout(3600)
     void goesThroughTheTasksToTheCluster() throws IOException, InterruptedException {

@@ -33,16 +33,13 @@ record ClusterCommand(Workbook workbook, PrintStream out) {
             }
         }
         Project project = Project.of(workbook);
-        boolean hasRaft = project.exists() && project.route().hasFirstRaft();
+        boolean hasRaft = project.exists() && project.route().hasRaft();
         if (hasRaft) {
-            own.addFirst(
-                    project.compiled(project.library(out), course.chapter("8"))
-                            .entries()
-                            .getFirst());
-        }
-        if (own.isEmpty() && project.exists() && project.route().isOnSecondRoad()) {
-            throw new StuckException(
-                    "this cluster needs stages 8a to 8g; ./learn run 10 starts one on your Raft");
+            ClassPath compiled = project.compiled(project.library(out), course.chapter("8"));
+            own.addFirst(compiled.entries().getFirst());
+            if (project.route().isOnSecondRoad()) {
+                own.addFirst(SecondRoad.provider(compiled, folder.resolve("provider")));
+            }
         }
         if (own.isEmpty()) {
             throw new StuckException(

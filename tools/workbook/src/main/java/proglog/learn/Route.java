@@ -78,8 +78,12 @@ final class Route {
         }
     }
 
-    /// Whether each stage of the first road has been green.
-    boolean hasFirstRaft() {
+    /// Whether each stage of one road has been green.
+    boolean hasRaft() {
+        return hasFirstRaft() || isComplete(Stage::isOfSecondRoad);
+    }
+
+    private boolean hasFirstRaft() {
         return isComplete(stage -> stage.task().isPresent());
     }
 

@@ -102,6 +102,13 @@ public abstract class ImageChecks {
             if (!node.getLogs().contains("serves clients")) {
                 throw new ContainerLaunchException(node.getLogs());
             }
+            story.require(
+                    node.getLogs()
+                            .matches(
+                                    "(?s).* runs (%s|jraft|atomix).*"
+                                            .formatted(PodProcess.ownRaft())),
+                    "The node does not run the Raft of your road.",
+                    "Start app/mylog.jar, which notes the road.");
             Wait.forHttp("/ready").forPort(8403).waitUntilReady(node);
             story.step("it is ready, and docker stop sends SIGTERM");
             Image.run("docker", "stop", "-t", "20", node.getContainerId());

@@ -20,6 +20,7 @@ import proglog.consensus.EngineKind;
 import proglog.course.Engines;
 import proglog.course.GossipNode;
 import proglog.course.NodeConfig;
+import proglog.course.Workspace;
 import proglog.course.observability.LocalTelemetry;
 
 /// The process in a container: it reads the environment, and runs the reader's parts.
@@ -65,6 +66,10 @@ public record PodProcess(
     private static String setting(String name, String otherwise) {
         String value = System.getenv().getOrDefault("MYLOG_" + name, "").strip();
         return value.isEmpty() ? System.getProperty("MYLOG_" + name, otherwise) : value;
+    }
+
+    static String ownRaft() {
+        return Workspace.isOnSecondRoad() ? "mylog.raft.MyRaft" : "proglog.raft.Raft";
     }
 
     private static String host(String name) {
@@ -122,6 +127,7 @@ public record PodProcess(
         if (!isAlone) {
             reconcile(self, peers, node.raft(), admin);
         }
+        System.out.println(name + " runs " + (kind == EngineKind.COURSE ? ownRaft() : kind));
         System.out.println(name + " serves clients at " + self.rpcAddress());
         System.err.println("Raft has stopped: " + node.failure().join());
         Thread.currentThread().join(); // the liveness probe asks for the restart
