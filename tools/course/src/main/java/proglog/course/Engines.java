@@ -76,12 +76,12 @@ public final class Engines {
             StateMachine<R> machine,
             Consumer<PeerNetwork> prepare)
             throws IOException {
-        return start(
-                (PeerNetwork network) -> {
+        return open(
+                network -> {
                     prepare.accept(network);
                     return engine(kind, config, network, machine);
                 },
-                config,
+                address(config),
                 certs,
                 machine);
     }
@@ -106,8 +106,8 @@ public final class Engines {
                                 : new ServerCall.Listener<>() {};
                     }
                 };
-        return start(
-                (PeerNetwork network) -> {
+        return open(
+                network -> {
                     network.intercept(onlyOwnCalls);
                     return engine(kind, config, network, machine);
                 },
@@ -120,25 +120,17 @@ public final class Engines {
     public static <R> Consensus<R> start(
             RaftServer.Factory raft, ConsensusConfig config, Path certs, StateMachine<R> machine)
             throws IOException {
-        return start(
-                (PeerNetwork network) ->
-                        CourseConsensus.engine(config, network, RaftDriver.of(raft)),
-                config,
-                certs,
-                machine);
+        var core = RaftDriver.of(raft);
+        Function<PeerNetwork, Engine> engine = peers -> CourseConsensus.engine(config, peers, core);
+        return open(engine, address(config), certs, machine);
     }
 
-    private static <R> Consensus<R> start(
-            Function<PeerNetwork, Engine> engine,
-            ConsensusConfig config,
-            Path certs,
-            StateMachine<R> machine)
-            throws IOException {
+    private static InetSocketAddress address(ConsensusConfig config) {
         HostPort address = HostPort.parse(config.self().raftAddress());
-        return start(engine, new InetSocketAddress(address.host(), address.port()), certs, machine);
+        return new InetSocketAddress(address.host(), address.port());
     }
 
-    private static <R> Consensus<R> start(
+    private static <R> Consensus<R> open(
             Function<PeerNetwork, Engine> engine,
             InetSocketAddress listen,
             Path certs,

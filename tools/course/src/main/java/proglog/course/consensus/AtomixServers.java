@@ -36,7 +36,8 @@ final class AtomixServers implements AutoCloseable {
 
     static final List<String> NAMES = List.of("a", "b", "c");
 
-    /// These reach only each other. Any other request from or to them vanishes.
+    /// These reach only each other. Across the cut a server's request vanishes, and a client's
+    /// fails.
     final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
     /// The kinds of requests that have been sent, such as `command` and `query`.
@@ -110,11 +111,12 @@ final class AtomixServers implements AutoCloseable {
             return null;
         }
         sent.add(method);
-        if (cutOff.contains(self) != cutOff.contains(to.id())) {
+        boolean isCut = cutOff.contains(self) != cutOff.contains(to.id());
+        if (isCut && NAMES.contains(self)) {
             return new CompletableFuture<>();
         }
         var handler = handlers.get(to.id() + "register" + method + "Handler");
-        return handler == null
+        return isCut || handler == null
                 ? CompletableFuture.failedFuture(new ConnectException(to.id()))
                 : handler.apply(arguments[1]);
     }
