@@ -15,6 +15,9 @@ final class Shrinker {
 
     /// A failure of the same property, with as few steps as can be found by leaving some out.
     static FailedRun shrink(FailedRun failure) {
+        if (Boolean.getBoolean("proglog.sim.unshrunk")) { // no one reads a mutant's story
+            return failure;
+        }
         Shrinker shrinker = new Shrinker(failure);
         shrinker.isEnough(
                 failure.setup(), failure.steps().stream().filter(step -> !step.isQuiet()).toList());

@@ -58,7 +58,7 @@ public final class Main {
 
             For authors (tools/workbook/README.md)
               prove [3]            starters are red, answers green, mistakes are caught
-              mutate [3 [class]]   the stages' checks catch small mistakes in the model answer
+              mutate [3 [names]]   the stages' checks catch small mistakes in the model answer
             """;
 
     private final Course course;

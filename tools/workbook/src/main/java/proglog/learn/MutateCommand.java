@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,8 +18,20 @@ import java.util.stream.Stream;
 record MutateCommand(Course course, PrintStream out) {
 
     private static final int MOST_HOURS = 2;
+    private static final String EXTENSIONS =
+            "META-INF/services/org.junit.jupiter.api.extension.Extension";
 
-    /// @param words a chapter, and perhaps the names of the only classes to mutate
+    // Most checks wait, so there are more processes than cores. A timeout counts as a kill, so it
+    // leaves room for a new process on a busy core.
+    private static final List<String> PACE =
+            List.of(
+                    "--threads=6",
+                    "--mutationUnitSize=12",
+                    "--timeoutConst=12000",
+                    "--timeoutFactor=4");
+
+    /// @param words a chapter, and perhaps the only classes and methods to mutate and the only
+    ///   stages to run
     int run(List<String> words) {
         List<Chapter> chapters =
                 words.isEmpty() ? course.chapters() : List.of(course.chapter(words.getFirst()));
@@ -30,17 +43,14 @@ record MutateCommand(Course course, PrintStream out) {
         return isKilled ? 0 : 1;
     }
 
-    private boolean run(CourseLibrary library, Chapter chapter, List<String> classes) {
+    private boolean run(CourseLibrary library, Chapter chapter, List<String> only) {
         Answers answers = new Answers(course);
         Path folder = chapter.folder().resolve("target/stage-mutations");
         ProjectFiles own = answers.of(chapter);
-        List<Stage> stages =
-                Stage.of(chapter).stream().filter(one -> one.task().isEmpty()).toList();
+        List<String> targets = targets(own, matching(only, "[A-Z].*"));
+        List<Stage> stages = stages(chapter, targets, matching(only, "\\d.*"));
         List<String> packages =
-                stages.stream()
-                        .map(stage -> answers.test(stage).replaceFirst("\\w+$", ""))
-                        .distinct()
-                        .toList();
+                stages.stream().map(answers::test).map(MutateCommand::packageOf).toList();
         ProjectFiles files =
                 answers.starter()
                         .named(name ->
@@ -53,12 +63,13 @@ record MutateCommand(Course course, PrintStream out) {
         try (ProjectCompiler compiler = ProjectCompiler.open(library, folder)) {
             compiled = compiler.compile(files, library.classPath());
         }
-        List<String> targets = targets(own, classes);
-        Path project = own.writeTo(Folders.emptied(folder.resolve("project")));
+        Path project =
+                own.with(ProjectFiles.RESOURCES + EXTENSIONS, "proglog.course.SkipInDiscovery")
+                        .writeTo(Folders.emptied(folder.resolve("project")));
         Path report = Folders.emptied(folder.resolve("report"));
         ClassPath classPath =
                 library.classPath()
-                        .behind(List.of(Folders.made(project.resolve(ProjectFiles.RESOURCES))))
+                        .behind(List.of(project.resolve(ProjectFiles.RESOURCES)))
                         .behind(compiled);
         pit(
                 report,
@@ -67,21 +78,50 @@ record MutateCommand(Course course, PrintStream out) {
                         "--mutableCodePaths=" + compiled.getFirst(),
                         "--sourceDirs=" + project.resolve(ProjectFiles.JAVA),
                         "--targetClasses=" + joined(targets, name -> name + "," + name + "$*"),
-                        "--targetTests="
-                                + joined(
-                                        stages.stream().filter(one -> !one.needsMore()).toList(),
-                                        answers::test),
+                        "--excludedMethods=" + allBut(matching(only, "[^A-Z\\d].*")),
+                        "--targetTests=" + joined(stages, answers::test),
                         "--jvmArgs=" + String.join(",", flags(project))));
         Survivors survivors = Survivors.read(report.resolve("mutations.xml"), own);
         Path list = library.folder().resolve("survivors/%s.txt".formatted(chapter.number()));
-        return survivors.compare(list, classes.isEmpty(), chapter, out);
+        return survivors.compare(list, only.isEmpty(), chapter, out);
     }
 
-    // The starter gives Main, and no check calls it in the check's own process.
+    private static List<String> matching(List<String> words, String pattern) {
+        return words.stream().filter(word -> word.matches(pattern)).toList();
+    }
+
+    // The stages with these ids, or else those in the targets' packages.
+    private List<Stage> stages(Chapter chapter, List<String> targets, List<String> ids) {
+        if (!ids.isEmpty()) {
+            return ids.stream().map(id -> Stage.called(course, id)).toList();
+        }
+        Answers answers = new Answers(course);
+        List<String> packages = targets.stream().map(MutateCommand::packageOf).toList();
+        return Stage.of(chapter).stream()
+                .filter(stage -> stage.task().isEmpty() && !stage.needsMore())
+                .filter(stage -> packages.contains(packageOf(answers.test(stage))))
+                .toList();
+    }
+
+    private static String packageOf(String type) {
+        return type.replaceFirst("\\w+$", "");
+    }
+
+    // PIT can only exclude methods, and a tilde begins a regular expression. A method keeps its
+    // lambdas.
+    private static String allBut(List<String> methods) {
+        String names =
+                methods.isEmpty()
+                        ? ".*"
+                        : methods.stream().map(Pattern::quote).collect(Collectors.joining("|"));
+        return "~(?!(lambda[$])?(%s)([$][0-9]*)?$).*".formatted(names);
+    }
+
+    // The starter gives Main and Pod, and no check calls them in the check's own process.
     private static List<String> targets(ProjectFiles answer, List<String> classes) {
         List<String> targets =
                 answer.below(ProjectFiles.JAVA).texts().keySet().stream()
-                        .filter(name -> !name.matches(".*/(Main|package-info)\\.java"))
+                        .filter(name -> !name.matches(".*/(Main|Pod|package-info)\\.java"))
                         .map(name -> name.substring(ProjectFiles.JAVA.length()))
                         .map(name -> name.replace(".java", "").replace('/', '.'))
                         .toList();
@@ -109,6 +149,11 @@ record MutateCommand(Course course, PrintStream out) {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx1g",
+                "-Xms256m",
+                "-XX:MetaspaceSize=128m",
+                "-Djunit.jupiter.extensions.autodetection.enabled=true",
+                "-Dproglog.course.seeds=30",
+                "-Dproglog.sim.unshrunk=true",
                 "-Dproglog.course.project=" + project);
     }
 
@@ -126,8 +171,9 @@ record MutateCommand(Course course, PrintStream out) {
             command.add("org.pitest.mutationtest.commandline.MutationCoverageReport");
             command.addAll(List.of("--reportDir=" + report, "--classPathFile=" + entries));
             command.addAll(List.of("--includeLaunchClasspath=false", "--outputFormats=XML,HTML"));
-            command.addAll(List.of("--threads=2", "--timeoutConst=1500", "--timeoutFactor=2"));
-            command.add("--excludedGroups=slow,optional,processes");
+            command.addAll(PACE);
+            command.add("--excludedGroups=slow,optional,processes,score");
+            command.add("--verbosity=VERBOSE_NO_SPINNER"); // the log has each result at once
             command.addAll(options);
             Process pit =
                     new ProcessBuilder(command)

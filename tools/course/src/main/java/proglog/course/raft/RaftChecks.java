@@ -18,8 +18,8 @@ import proglog.raft.sim.Simulator;
 @Timeout(120)
 public abstract class RaftChecks {
 
-    private static final int SEEDS = 150;
-    private static final int EARLY_SEEDS = 40; // while no leader changes a log, runs differ little
+    private static final int SEEDS = Integer.getInteger("proglog.course.seeds", 150);
+    private static final int EARLY_SEEDS = SEEDS * 4 / 15; // before 8t, runs differ little
 
     final RaftServer.Factory factory;
     final Simulator simulator;
