@@ -23,6 +23,7 @@ import proglog.course.SourceOrder;
 public abstract class FlowChecks {
 
     private static final int MOST_READS = 1_000;
+    private static final Duration QUIET = Duration.ofMillis(2500);
 
     /// More than the threads that a service may share among its streams.
     private static final int CONSUMERS = 5;
@@ -83,14 +84,17 @@ public abstract class FlowChecks {
         try (Scene scene = Scene.start(this::service)) {
             SlowConsumer.fill(scene);
             SlowConsumer.stall(scene, 0);
-            SlowConsumer.settle(scene);
-            long before = scene.watch.readyChecks.get();
-
-            if (scene.within(
-                    Duration.ofMillis(700), () -> scene.watch.readyChecks.get() > before + 3)) {
-                scene.step("the service called isReady() again and again");
-                throw scene.story("The service polls a consumer that does not read.", WAKE);
+            for (int wakeUps = 0; wakeUps < 3; wakeUps++) { // two may be spurious
+                SlowConsumer.settle(scene);
+                long before = scene.watch.readyChecks.get();
+                if (!scene.within(QUIET, () -> scene.watch.readyChecks.get() > before)) {
+                    return;
+                }
             }
+            scene.step("the service called isReady() again and again");
+            throw scene.story(
+                    "The service polls a consumer that does not read.",
+                    "Wait without a timeout. " + WAKE);
         }
     }
 

@@ -135,15 +135,17 @@ public abstract class WaitChecks {
     @Test
     void sleepsWhileNothingHappens() throws Exception {
         Actor<Boolean> reader = waiting(newLog(), 0);
-        long before = waits(reader);
-
-        var _ = reader.thread().join(Duration.ofMillis(400));
-
-        long wakeUps = waits(reader) - before;
-        if (wakeUps > 2) { // a few spurious wake-ups are allowed
-            steps.add("nothing was appended, but the reader woke up %s times".formatted(wakeUps));
-            throw new Story("The reader polls.", steps, POLLS);
+        for (int wakeUps = 0; wakeUps < 3; wakeUps++) { // two may be spurious
+            long before = waits(reader);
+            for (int looks = 0; waits(reader) == before; looks++) {
+                if (looks == 50) {
+                    return;
+                }
+                reader.thread().join(50);
+            }
         }
+        steps.add("nothing was appended, but the reader woke up three times");
+        throw new Story("The reader polls.", steps, POLLS);
     }
 
     @Test
