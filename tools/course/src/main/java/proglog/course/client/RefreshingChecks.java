@@ -15,7 +15,7 @@ public abstract class RefreshingChecks extends ChannelChecks {
     private static final String AGAIN = "Ask again every config.interval(), and report the result.";
     private static final String MAJORITY =
             "Ask every server that you know, and believe only a leader that more than half of the"
-                    + " listed servers name.";
+                    + " listed servers name. If the lists differ, report the most frequent one.";
 
     /// The reader's resolver.
     protected abstract NameResolver resolver(ResolverConfig config, NameResolver.Args args);
@@ -46,7 +46,8 @@ public abstract class RefreshingChecks extends ChannelChecks {
     void believesOnlyAMajority() {
         WatchedChannel channel = resolve(OFTEN);
 
-        cluster.server("a").become(State.CUT_OFF, "is cut off, and still names itself");
+        cluster.server("a").become(State.CUT_OFF, "is cut off, names itself, and omits c");
+        cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
         cluster.elect("c");
         channel.awaitResult("a, b, c leads", MAJORITY);
         int seen = channel.results.size();
@@ -56,6 +57,7 @@ public abstract class RefreshingChecks extends ChannelChecks {
                 channel.results.stream().skip(seen).allMatch("a, b, c leads"::equals),
                 "The resolver has reported c as the leader, and then something else.",
                 MAJORITY);
+        cluster.server("a").raft().nodes = ScriptedCluster.NODES;
         cluster.kill("b");
         cluster.kill("c");
         channel.awaitResult("a, b, c", MAJORITY);

@@ -32,6 +32,7 @@ final class ScriptedRaft extends StubRaft {
     private final ScriptedServer server;
     private final StateMachine<Long> machine;
     private int applied; // how many of the cluster's commands
+    volatile List<ClusterNode> nodes = ScriptedCluster.NODES; // the members that it knows of
 
     /// The state of a machine after `applied` commands.
     ///
@@ -116,7 +117,7 @@ final class ScriptedRaft extends StubRaft {
 
     @Override
     public List<ClusterNode> nodes() {
-        return ScriptedCluster.NODES;
+        return nodes;
     }
 
     @Override

@@ -1,23 +1,29 @@
 package proglog.course.discovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.course.GossipNode;
+import proglog.course.GossipProtocol.Packet;
 
 /// Stage 7e: the protocol runs on real sockets and real time.
 public abstract class UdpChecks extends SocketChecks {
 
     private static final Duration TO_DROP = Duration.ofSeconds(30);
+    private static final String SEND =
+            "Does the thread send every packet that tick and receive return?";
 
     /// The method that starts the reader's node.
     protected abstract GossipNode.Factory node();
@@ -57,8 +63,9 @@ public abstract class UdpChecks extends SocketChecks {
 
         awaitAgreement(
                 TO_JOIN,
-                "Does the thread tick while no packet comes, send what tick and receive return, and"
-                        + " pass on only the bytes that have arrived?");
+                SEND
+                        + " Does it tick while no packet comes, and pass on only the bytes that"
+                        + " have arrived?");
         if (alone.size() != 1) {
             throw story(
                     "A map that members() returned before b started has changed.",
@@ -96,14 +103,8 @@ public abstract class UdpChecks extends SocketChecks {
         GossipNode a = start("a", "tag of a");
         start("b", "tag of b", a);
         GossipNode c = start("c", "tag of c", a);
-        awaitAgreement(TO_JOIN, "Does the thread send every packet that tick and receive return?");
-        InetSocketAddress address = c.address();
-
-        closeTwice("c");
-
-        if (!await(TO_JOIN, () -> isFree(address))) {
-            throw story("The port of c is still taken.", "Close the socket in close.");
-        }
+        awaitAgreement(TO_JOIN, SEND);
+        closeAndFree("c", c.address());
         awaitAgreement(TO_DROP, "Does the thread tick every 20 ms, and renew what members() has?");
     }
 
@@ -117,7 +118,8 @@ public abstract class UdpChecks extends SocketChecks {
                 seed = new InetSocketAddress(HOST, silent.getLocalPort());
                 b = start(node(), "b", 0, List.of(seed), "tag of b");
                 steps.add("another program sends b a datagram every 5 ms");
-                Thread.ofPlatform().daemon().start(() -> pester(stranger, b.address()));
+                byte[] noise = {-1, -1, -1, -1, -1};
+                Thread.ofPlatform().daemon().start(() -> pester(stranger, noise, b.address()));
                 await(Duration.ofMillis(100), () -> false); // the first ping of b goes unanswered
             }
             start(node(), "a", seed.getPort(), List.of(), "tag of a");
@@ -127,10 +129,46 @@ public abstract class UdpChecks extends SocketChecks {
         }
     }
 
-    private static void pester(DatagramSocket stranger, InetSocketAddress target) {
+    @Test
+    void answersEachPing() throws IOException {
+        var packet = new DatagramPacket(new byte[Packet.MAX_BYTES], Packet.MAX_BYTES);
+        try (var seed = new DatagramSocket(0, HOST)) {
+            var silent = new InetSocketAddress(HOST, seed.getLocalPort());
+            InetSocketAddress ofB = start(node(), "b", 0, List.of(silent), "tag of b").address();
+            requireDatagrams(1, seed, packet);
+            byte[] ping = Arrays.copyOf(packet.getData(), packet.getLength());
+            closeAndFree("b", ofB);
+            try (var b = new DatagramSocket(ofB)) {
+                GossipNode a = start("a", "tag of a");
+                Thread.ofPlatform().daemon().start(() -> pester(b, ping, a.address()));
+                steps.add("a gets a copy of the first ping of b every 5 ms, from the address of b");
+                requireDatagrams(200, b, packet); // far more than the ticks send
+            }
+        }
+    }
+
+    private void requireDatagrams(int count, DatagramSocket socket, DatagramPacket into) {
+        CompletableFuture.delayedExecutor(TO_JOIN.toSeconds(), SECONDS).execute(socket::close);
+        for (int i = 0; i < count; i++) {
+            try {
+                socket.receive(into);
+            } catch (IOException _) {
+                throw story("Only %s of %s packets have come.".formatted(i, count), SEND);
+            }
+        }
+    }
+
+    private void closeAndFree(String name, InetSocketAddress address) {
+        closeTwice(name);
+        if (!await(TO_JOIN, () -> isFree(address))) {
+            throw story("The port of " + name + " is still taken.", "Close the socket in close.");
+        }
+    }
+
+    private static void pester(DatagramSocket stranger, byte[] bytes, InetSocketAddress target) {
         try {
             while (true) {
-                stranger.send(new DatagramPacket(new byte[] {-1, -1, -1, -1, -1}, 5, target));
+                stranger.send(new DatagramPacket(bytes, bytes.length, target));
                 LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
             }
         } catch (IOException _) {

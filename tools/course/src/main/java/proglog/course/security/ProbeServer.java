@@ -28,6 +28,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
@@ -202,6 +203,7 @@ final class ProbeServer implements AutoCloseable {
         // Without this, a guard that forgets to close a call would fail only by a time-out.
         private ServerCall.Listener<Empty> watch(
                 ServerCall<Empty, Empty> call, ServerCall.Listener<Empty> listener) {
+            Objects.requireNonNull(listener, "interceptCall must return a listener, not null");
             call.request(1);
             return new SimpleForwardingServerCallListener<>(listener) {
                 @Override
