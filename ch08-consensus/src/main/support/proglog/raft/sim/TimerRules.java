@@ -19,8 +19,8 @@ final class TimerRules {
     static final int MOST_TICKS = 2 * ELECTION_TICKS + 1;
 
     private final Map<String, Long> sentTicks = new HashMap<>(); // by follower: the last request
-    private long resetTicks; // when the election timeout had to begin anew
-    private long heardTicks = -ELECTION_TICKS; // the last leader, or the last vote given
+    private long begunTicks; // the earliest tick at which the running timeout can have begun
+    private long resetTicks; // the latest such tick
     private boolean hadWon;
 
     void judge(Move move, RaftDriver.Activity activity, boolean hasWon) {
@@ -33,10 +33,10 @@ final class TimerRules {
                 !runs || move.role != RaftRole.LEADER,
                 "leads, and starts an election. A leader has no election timeout.");
         move.require(
-                !runs || now - heardTicks >= ELECTION_TICKS,
-                "starts an election %s ticks after it has heard the leader or given a vote. Both"
-                        + " begin a new timeout of at least %s ticks.",
-                now - heardTicks,
+                !runs || move.voters.size() == 1 || now - begunTicks >= ELECTION_TICKS,
+                "starts an election after only %s ticks. A new timeout of at least %s ticks begins"
+                    + " when a server starts, grants a vote, hears the leader or stops leading.",
+                now - begunTicks,
                 ELECTION_TICKS);
         move.require(
                 hadWon || !isVoter || now - resetTicks <= MOST_TICKS,
@@ -44,8 +44,9 @@ final class TimerRules {
                         + " leader, a vote that it gives and its own election begin a new timeout;"
                         + " a request that it refuses does not.",
                 2 * ELECTION_TICKS);
-        if (hearsLeaderOrVotes(move)) {
-            heardTicks = now;
+        // A candidate may tell early that it has lost, so its own election sets no lower limit.
+        if (move.role == RaftRole.LEADER || hearsLeaderOrVotes(move)) {
+            begunTicks = now;
             resetTicks = now;
         } else if (runs || hadWon || !isVoter) {
             resetTicks = now;
