@@ -85,7 +85,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.commitNotifier =
                 new CommitIndexNotifier(
                         pending::isQuiet,
-                        () -> ReadIndexRequests.sendCommitIndex(node),
+                        isShared
+                                ? () -> calls().ifPresent(PeerRpcClient::sendCommitIndex)
+                                : () -> ReadIndexRequests.sendCommitIndex(node),
                         resources.commitTimer());
         this.connections = new VoterConnections(network, node);
         this.log = log;

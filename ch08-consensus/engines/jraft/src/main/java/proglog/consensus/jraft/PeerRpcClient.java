@@ -1,6 +1,7 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
@@ -9,8 +10,10 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import java.time.Duration;
@@ -33,6 +36,7 @@ final class PeerRpcClient implements RpcClient {
     private static final long SWEEP_MILLIS = 100;
 
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
+    private final Map<Endpoint, CommitNotices> notices = new ConcurrentHashMap<>();
     private final FollowerProgress progress = new FollowerProgress();
     private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
     private final Runnable stopSweeping =
@@ -214,11 +218,36 @@ final class PeerRpcClient implements RpcClient {
                 request instanceof InstallSnapshotRequest offer
                         ? noting(endpoint.toString(), offer, callback)
                         : callback;
+        if (isShared && RpcFrame.hasEntries((Message) request)) {
+            answer = notices(endpoint).counting(answer);
+        }
         peer(endpoint)
                 .send(
                         Fingerprint.addTo((Message) request, log.orElseThrow()),
                         answer,
                         timeoutMillis);
+    }
+
+    /// Tells the followers of a shared group the commit index, without waiting.
+    void sendCommitIndex() {
+        peers.keySet().forEach(follower -> notices(follower).send());
+    }
+
+    private CommitNotices notices(Endpoint follower) {
+        return notices.computeIfAbsent(
+                follower,
+                to ->
+                        new CommitNotices(
+                                () -> sendHeartbeat(new PeerId(to, 0)), GroupThreads.WORKERS));
+    }
+
+    private void sendHeartbeat(PeerId follower) {
+        var ignored =
+                new RpcResponseClosureAdapter<AppendEntriesResponse>() {
+                    @Override
+                    public void run(Status status) {}
+                };
+        replicators.ifPresent(group -> group.sendHeartbeat(follower, ignored));
     }
 
     private InvokeCallback noting(

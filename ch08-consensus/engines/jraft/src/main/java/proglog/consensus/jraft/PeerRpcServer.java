@@ -136,7 +136,8 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
     /// free, and it neither stores a new term nor reads an old entry. Returns whether it has run.
     boolean tryAtOnce(AppendEntriesRequest entries, Runnable handling) {
         LogEnd end = log.end();
-        return entries.getEntriesCount() > 0
+        boolean hasFingerprint = entries.getEntriesCount() == 0 && !entries.getData().isEmpty();
+        return !hasFingerprint
                 && entries.getTerm() == end.term()
                 && entries.getPrevLogIndex() >= end.nextIndex() - 1
                 && node.tryAsFollower(handling);

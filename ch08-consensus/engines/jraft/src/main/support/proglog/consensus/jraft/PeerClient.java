@@ -62,7 +62,7 @@ final class PeerClient {
             long pause = throttle.pauseAfter((AppendEntriesRequest) request, System.nanoTime());
             append.send(request, callback, timeout, pause);
         } else {
-            control.send(request, callback, timeout, 0);
+            (CommitNotices.isSending() ? append : control).send(request, callback, timeout, 0);
         }
     }
 

@@ -1,0 +1,62 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import java.util.concurrent.Executor;
+
+/// Sends the commit index to one follower of a shared group. For many threads.
+///
+/// A notice is one of JRaft's heartbeats, but it takes the link, where it shares a write with other
+/// groups' entries. A heartbeat commits only what the follower has acknowledged, so a notice waits
+/// for the responses to the entries in flight.
+final class CommitNotices {
+
+    private static final ScopedValue<Boolean> SENDING = ScopedValue.newInstance();
+
+    private final Runnable heartbeat;
+    private final Executor pool;
+    private int inFlight; // requests with entries; guarded by this
+    private boolean isDue; // the same
+
+    /// @param heartbeat makes JRaft send one; it may wait, and runs on `pool`
+    CommitNotices(Runnable heartbeat, Executor pool) {
+        this.heartbeat = heartbeat;
+        this.pool = pool;
+    }
+
+    /// Whether the heartbeat that this thread sends is a notice.
+    static boolean isSending() {
+        return SENDING.isBound();
+    }
+
+    /// Sends a notice as soon as no entries are in flight.
+    synchronized void send() {
+        isDue = inFlight > 0;
+        if (!isDue) {
+            pool.execute(() -> ScopedValue.where(SENDING, true).run(heartbeat));
+        }
+    }
+
+    /// `callback` of a request with entries, which are in flight until it has run.
+    synchronized InvokeCallback counting(InvokeCallback callback) {
+        inFlight++;
+        return new InvokeCallback() {
+            @Override
+            public void complete(Object result, Throwable failure) {
+                callback.complete(result, failure);
+                ended();
+            }
+
+            @Override
+            public Executor executor() {
+                return callback.executor();
+            }
+        };
+    }
+
+    private synchronized void ended() {
+        inFlight--;
+        if (isDue) {
+            send();
+        }
+    }
+}
