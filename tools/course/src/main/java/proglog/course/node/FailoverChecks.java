@@ -22,6 +22,9 @@ import proglog.course.Story;
 @Tag("external")
 public abstract class FailoverChecks {
 
+    // The runner's default is too short to start three containers on a busy machine.
+    private static final String TIMEOUT = "junit.jupiter.execution.timeout.testable.method.default";
+
     /// The main class of the image.
     protected abstract Class<?> main();
 
@@ -89,6 +92,7 @@ public abstract class FailoverChecks {
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
                                     .selectors(selectClass(test()))
+                                    .configurationParameter(TIMEOUT, "5 m")
                                     .build(),
                             results);
         } finally {
