@@ -28,7 +28,9 @@ final class Reconciler {
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final Duration EAGER_PERIOD = Duration.ofMillis(50); // while things change
     private static final Duration EAGER = Duration.ofSeconds(1);
-    private static final Duration REST_PER_REPLICA = Duration.ofNanos(500_000);
+    private static final Duration REST_PER_REPLICA = Duration.ofMillis(2);
+    private static final int MANY_REPLICAS = 75;
+    private static final int MAX_SKIPPED_LOOKS = 3;
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
     private static final Duration CLOSE = Duration.ofSeconds(5);
 
@@ -42,6 +44,8 @@ final class Reconciler {
     private Deadline eager = Deadline.after(EAGER);
     private long polledNanos = System.nanoTime() - PERIOD.toNanos();
     private long orphans;
+    private List<Optional<NodeReport>> reported = List.of();
+    private int skippedLooks;
 
     /// @param events has a permit for each
     Reconciler(ReplicaContext node, Semaphore events) {
@@ -62,7 +66,7 @@ final class Reconciler {
                 logger.debug("the copies could not be looked at", failure);
             }
             // Each replica has events, and each look is at all replicas.
-            Duration rest = REST_PER_REPLICA.multipliedBy(copies.size());
+            Duration rest = REST_PER_REPLICA.multipliedBy(Math.min(copies.size(), MANY_REPLICAS));
             Thread.sleep(rest);
             if (events.tryAcquire(period().minus(rest).toNanos(), TimeUnit.NANOSECONDS)) {
                 events.drainPermits();
@@ -92,6 +96,9 @@ final class Reconciler {
             }
             isCurrent = true;
         }
+        if (skipsLook()) {
+            return;
+        }
         CatalogueState all = node.catalogue().state();
         copies.values().removeIf(ReplicaLifecycle::isDeleted);
         Map<Long, LogState> assigned = new HashMap<>();
@@ -105,6 +112,21 @@ final class Reconciler {
         noteOrphans();
         reassignments.look(all);
         sweep(all);
+    }
+
+    // Without an event or a changed report, only a pause of some seconds can have ended.
+    private boolean skipsLook() {
+        List<Optional<NodeReport>> before = reported;
+        reported =
+                node.reports().nodes().stream().map(one -> node.reports().of(one.name())).toList();
+        boolean skips =
+                copies.size() >= MANY_REPLICAS
+                        && skippedLooks < MAX_SKIPPED_LOOKS
+                        && orphans == 0
+                        && eager.hasPassed()
+                        && reported.equals(before);
+        skippedLooks = skips ? skippedLooks + 1 : 0;
+        return skips;
     }
 
     private void keep(long id) {

@@ -30,8 +30,9 @@ final class ManyPartitions implements Measurement {
 
     private static final int TOPICS = 4;
     private static final int PARTITIONS = 64;
-    private static final int BATCHES = 4; // together more than a replica caches
-    private static final Message RECORD = Message.of(Bytes.wrap(Workload.noise(80 * 1024)));
+    private static final int FILLED_AT_ONCE = 8;
+    // It fills a replica's cache.
+    private static final Message RECORD = Message.of(Bytes.wrap(Workload.noise(250 * 1024)));
 
     @Override
     public List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException {
@@ -59,9 +60,10 @@ final class ManyPartitions implements Measurement {
                             "to create a topic of %s partitions".formatted(PARTITIONS),
                             "s",
                             Samples.of(seconds, each -> each)));
-            for (int i = 0; i < BATCHES; i++) {
-                appendToAll(logs, RECORD);
+            for (int i = 0; i < logs.size(); i += FILLED_AT_ONCE) {
+                appendToAll(logs.subList(i, i + FILLED_AT_ONCE), RECORD);
             }
+            appendToAll(logs, Message.of("before"));
             figures.addAll(idle(cluster, scale));
             figures.addAll(killAndRestart(cluster, logs));
             return figures;

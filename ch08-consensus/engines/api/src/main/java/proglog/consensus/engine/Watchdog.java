@@ -146,7 +146,8 @@ public final class Watchdog implements AutoCloseable {
 
     void ask() {
         ConsensusStats stats = node.stats();
-        if (progress.advances(stats, node.hasWork(stats), node.patience().dividedBy(period))) {
+        if (progress.advances(
+                stats, node.hasWork(stats), node.patience().toMillis() / period.toMillis())) {
             hasAdvanced.set(true);
         }
         if (obstacle.isPresent() && node.leads()) {

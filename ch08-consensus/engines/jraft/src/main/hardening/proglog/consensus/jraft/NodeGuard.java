@@ -37,7 +37,7 @@ record NodeGuard(
                 || (snapshots.isSaving() && raft.node().voters().size() == 1)) {
             return UNLIMITED;
         }
-        return raft.patience(_ -> true);
+        return leads() ? raft.patience(_ -> true) : Duration.ZERO;
     }
 
     @Override

@@ -32,6 +32,7 @@ final class Expiry {
     private static final Logger logger = LoggerFactory.getLogger(Expiry.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final int RESTING_PERIODS = 10;
+    private static final Duration LONG_AGE = Duration.ofMinutes(10);
 
     private final RaftLog log;
     private final ReservedSpace room;
@@ -118,7 +119,7 @@ final class Expiry {
                 && !isFailing
                 && !log.retention().backlog().exists()
                 && log.retention().settings().equals(settings)
-                && patience.getAsLong() > RESTING_PERIODS * RESTING_PERIODS;
+                && settings.retainAge().compareTo(LONG_AGE) >= 0;
     }
 
     /// Does what is next.

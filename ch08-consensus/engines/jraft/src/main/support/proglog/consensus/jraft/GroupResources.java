@@ -24,7 +24,7 @@ record GroupResources(
         Optional<ControlStreams> control,
         ObjLongConsumer<Runnable> commitTimer) {
 
-    private static final int LINGERS_PER_TIMEOUT = 10;
+    private static final int LINGERS_PER_TIMEOUT = 4;
 
     /// Of the cluster's own group. Without its `network`, the node has no control streams.
     static GroupResources own(ConsensusConfig config, Optional<PeerNetwork> network) {

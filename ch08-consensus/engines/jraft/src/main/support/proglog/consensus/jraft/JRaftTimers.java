@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.util.timer.Timeout;
 import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 @SPI(priority = 10)
 public final class JRaftTimers extends DefaultRaftTimerFactory {
 
+    // Long timeouts, as those of named logs, end on a grid, so that they share wake-ups.
+    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long GRID_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Scheduler SCHEDULER = new PooledScheduler();
 
     /// For JRaft's service loader.
@@ -48,8 +52,14 @@ public final class JRaftTimers extends DefaultRaftTimerFactory {
 
         @Override
         public Timeout newTimeout(TimerTask task, long delay, TimeUnit unit) {
+            long nanos = unit.toNanos(delay);
+            boolean isLong = nanos >= LONG_NANOS;
+            Executor pool = isLong ? GroupThreads.UPKEEP : GroupThreads.BLOCKING;
+            long rounding = isLong ? Math.floorMod(-System.nanoTime() - nanos, GRID_NANOS) : 0;
             return timer.newTimeout(
-                    due -> GroupThreads.BLOCKING.execute(() -> run(task, due)), delay, unit);
+                    due -> pool.execute(() -> run(task, due)),
+                    nanos + rounding,
+                    TimeUnit.NANOSECONDS);
         }
 
         private static void run(TimerTask task, Timeout due) {

@@ -69,6 +69,9 @@ final class SnapshotLinks {
 
     /// Deletes the links to segments that end before the entry at `index`.
     void unlinkBefore(long index) throws IOException {
+        if (index <= LogEnd.START.nextIndex()) {
+            return;
+        }
         List<Path> folders;
         try (Stream<Path> listed = Files.list(snapshots)) {
             folders = listed.filter(SnapshotLinks::isSnapshot).toList();
