@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,7 +47,9 @@ public final class ClusterClient implements Client {
                 leader = leader == null ? findLeader() : leader;
                 return stub(leader).produce(request.build()).getOffset();
             } catch (StatusRuntimeException failure) {
-                if (!REPEATABLE.contains(failure.getStatus().getCode())) {
+                // gRPC says UNKNOWN if a connection closes during a write.
+                boolean isBroken = failure.getCause() instanceof ClosedChannelException;
+                if (!isBroken && !REPEATABLE.contains(failure.getStatus().getCode())) {
                     throw failure; // the next leader would say the same
                 }
                 leader = null;

@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,9 @@ public final class ClusterClient implements Client {
                 leader = leader == null ? findLeader() : leader;
                 return stub(leader).produce(request.build()).getOffset();
             } catch (StatusRuntimeException failure) {
-                if (!REPEATABLE.contains(failure.getStatus().getCode())) {
+                // gRPC says UNKNOWN if a connection closes during a write.
+                boolean isBroken = failure.getCause() instanceof ClosedChannelException;
+                if (!isBroken && !REPEATABLE.contains(failure.getStatus().getCode())) {
                     throw failure; // the next leader would say the same
                 }
                 leader = null;

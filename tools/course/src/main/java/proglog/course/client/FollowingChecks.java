@@ -4,6 +4,7 @@ import static proglog.course.client.WatchedClient.AMPLE;
 
 import io.grpc.Status;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,6 +28,18 @@ public abstract class FollowingChecks extends ClientChecks {
     @Test
     void followsALeaderThatDies() throws Exception {
         survives(AGAIN, FollowingChecks::replaceLeader, "a", "b", "c");
+    }
+
+    @Test
+    void retriesWhenAConnectionClosesDuringAWrite() throws Exception {
+        Status closed = Status.UNKNOWN.withCause(new ClosedChannelException());
+        survives(
+                "No server sent this UNKNOWN. Retry if getCause() is a ClosedChannelException.",
+                cluster -> {
+                    cluster.server("a").refuseAppends(closed);
+                    cluster.elect("c");
+                },
+                "a");
     }
 
     @Test

@@ -114,7 +114,8 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         if (NODES.stream().noneMatch(node -> node.rpcAddress().equals(address))) {
             step("a client connects to '%s', where no server listens".formatted(address));
         }
-        channels.add(InProcessChannelBuilder.forName(prefix + address).directExecutor().build());
+        var builder = InProcessChannelBuilder.forName(prefix + address).directExecutor();
+        channels.add(builder.propagateCauseWithStatus(true).build());
         return channels.getLast();
     }
 
