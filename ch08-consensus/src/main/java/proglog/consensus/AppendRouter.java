@@ -68,6 +68,7 @@ final class AppendRouter {
     }
 
     private Acknowledged attempt(Batch batch, Deadline deadline) {
+        long seen = watch.changes();
         Leadership now = consensus.leadership();
         if (now.isSelf()) {
             return deadline.await(proposals.submit(batch));
@@ -78,6 +79,17 @@ final class AppendRouter {
                         .filter(one -> !one.name().equals(config.self().name()))
                         .orElseThrow(
                                 () -> new NotLeaderException(config.self().name(), now.leader()));
+        try {
+            return forward(leader, now, batch, deadline);
+        } catch (LogUnavailableException failure) {
+            // Hundreds of logs that retry a dead leader would take the CPU from their elections.
+            watch.awaitChangeOr(() -> forwarding.connect(leader), seen, deadline);
+            throw failure;
+        }
+    }
+
+    private Acknowledged forward(
+            ClusterNode leader, Leadership now, Batch batch, Deadline deadline) {
         if (batch.sequence().isNone()) {
             return forwarding.append(leader, batch, deadline);
         }

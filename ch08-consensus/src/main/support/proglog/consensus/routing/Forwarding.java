@@ -52,6 +52,11 @@ public final class Forwarding implements AutoCloseable {
         }
     }
 
+    /// Whether there is a connection to `node`. If not, it tries to connect.
+    public boolean connect(ClusterNode node) {
+        return network.channel(node.raftAddress()).connect();
+    }
+
     private static <T> T within(Context context, Supplier<T> work) {
         Context before = context.attach();
         try {

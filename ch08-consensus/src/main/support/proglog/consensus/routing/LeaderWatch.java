@@ -3,6 +3,7 @@ package proglog.consensus.routing;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import proglog.Deadline;
 
 /// Lets threads wait for a change of leader before they retry. For many threads.
@@ -44,6 +45,15 @@ public final class LeaderWatch {
             changed.signalAll();
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// Waits until there have been more than `seen` changes, `condition` holds, or no retry may
+    /// follow.
+    public void awaitChangeOr(BooleanSupplier condition, long seen, Deadline deadline) {
+        boolean waits = true;
+        while (waits && changes() == seen && !condition.getAsBoolean()) {
+            waits = canTryAgain(seen, deadline);
         }
     }
 

@@ -3,6 +3,7 @@ package proglog.consensus.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Deadline;
@@ -14,6 +15,18 @@ final class LeaderWatchTest {
     private static final Deadline NOW = Deadline.after(Duration.ZERO);
 
     private final LeaderWatch watch = new LeaderWatch();
+
+    @Test
+    void waitsForAConditionOnlyUntilTheLeaderChanges() {
+        LeaderWatch changing = new LeaderWatch();
+        AtomicInteger asked = new AtomicInteger();
+
+        changing.awaitChangeOr(() -> asked.incrementAndGet() == 2, 0, Deadline.never());
+        changing.change();
+        changing.awaitChangeOr(() -> asked.incrementAndGet() < 0, 0, Deadline.never());
+
+        assertThat(asked).hasValue(2);
+    }
 
     @Test
     void countsTheChanges() {
