@@ -10,6 +10,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.jspecify.annotations.Nullable;
+import proglog.grpc.RejectedException;
 import proglog.named.KafkaBatch;
 
 /// A batch that a producer has sent, whose header and checksum are right. Its methods throw an
@@ -65,12 +66,21 @@ final class ProducedBatch {
     /// first.
     KafkaBatch validate(boolean allNodesReadIt, LongFunction<MemoryPool.Share> memory) {
         try {
-            return KafkaBatch.validate(
-                    bytes, isCompressed ? USUAL_WEIGHT : KafkaBatch.MAX_WEIGHT, allNodesReadIt);
+            return validateUpTo(
+                    isCompressed ? USUAL_WEIGHT : KafkaBatch.MAX_WEIGHT, allNodesReadIt);
         } catch (RecordTooLargeException _) {
             try (var _ = memory.apply(MOST_MEMORY)) {
-                return KafkaBatch.validate(bytes, KafkaBatch.MAX_WEIGHT, allNodesReadIt);
+                return validateUpTo(KafkaBatch.MAX_WEIGHT, allNodesReadIt);
             }
+        }
+    }
+
+    private KafkaBatch validateUpTo(long weight, boolean allNodesReadIt) {
+        try {
+            return KafkaBatch.validate(bytes, weight, allNodesReadIt);
+        } catch (RejectedException rejected) {
+            throw Errors.valueOf(RejectedException.reasonOf(rejected).orElseThrow())
+                    .exception(rejected.getMessage());
         }
     }
 }

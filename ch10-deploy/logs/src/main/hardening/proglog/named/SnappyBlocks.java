@@ -3,8 +3,8 @@ package proglog.named;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.protocol.Errors;
 import org.xerial.snappy.Snappy;
+import proglog.grpc.RejectedException;
 
 /// Decompresses Snappy a block at a time, where the library's stream would allocate whatever a
 /// length says. Java sends a header and blocks with a length each, librdkafka one bare block. For
@@ -37,7 +37,8 @@ final class SnappyBlocks extends InputStream {
             blocks.position(blocks.position() + length);
             int size = Snappy.uncompressedLength(next.array(), next.arrayOffset(), length);
             if (size < 0 || size > blockBytes) {
-                throw Errors.MESSAGE_TOO_LARGE.exception(
+                throw new RejectedException(
+                        "MESSAGE_TOO_LARGE",
                         "a block of Snappy may have %s bytes decompressed; lower batch.size"
                                 .formatted(BLOCK_BYTES));
             }

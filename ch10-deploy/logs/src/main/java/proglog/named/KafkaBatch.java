@@ -2,18 +2,12 @@ package proglog.named;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.Utils;
 import proglog.Batch;
 import proglog.Bytes;
-import proglog.CorruptLogException;
+import proglog.LogUnavailableException;
+import proglog.grpc.RejectedException;
 
 /// A valid record batch of a Kafka producer, on its way into a named log. For one thread only.
 ///
@@ -27,7 +21,9 @@ import proglog.CorruptLogException;
 public final class KafkaBatch {
 
     /// The most that the records of a batch may weigh: their bytes, decompressed, and 64 for each.
-    public static final long MAX_WEIGHT = 1 << 30;
+    /// A reader of envelopes decompresses each slice from the first record on, so this limits its
+    /// work.
+    public static final long MAX_WEIGHT = 256 << 20;
 
     private static final long ENTRY_WEIGHT = 23 << 20; // a log takes 24 MiB
     private static final long SLICE_WEIGHT = 8 << 20;
@@ -42,30 +38,31 @@ public final class KafkaBatch {
         this.isStoredAsSent = isStoredAsSent;
     }
 
-    /// Checks all records of `sent`, whose header and checksum are right, or throws an
-    /// `ApiException`. Like Kafka, it corrects the greatest timestamp in that header.
+    /// Checks all records of `sent`, whose header and checksum are right, or throws a
+    /// [RejectedException] whose reason names one of Kafka's errors. Like Kafka, it corrects the
+    /// greatest timestamp in that header.
     ///
     /// @param limit of the records' weight, and so of the memory that the check takes
     /// @param allNodesReadIt from [Partition#takesKafkaBatches]
-    @SuppressWarnings("ThreadPriorityCheck") // a hint, on which nothing depends
     public static KafkaBatch validate(ByteBuffer sent, long limit, boolean allNodesReadIt) {
-        DefaultRecordBatch header = header(sent);
-        boolean isRegular = header.deleteHorizonMs().isEmpty();
-        long latest = RecordBatch.NO_TIMESTAMP;
-        try (KafkaRecords records = new KafkaRecords(sent, limit)) {
+        KafkaHeader header = new KafkaHeader(sent.slice());
+        boolean isRegular = true;
+        long latest = KafkaHeader.NO_TIMESTAMP;
+        try (KafkaRecordReader records = new KafkaRecordReader(sent, limit)) {
             long yieldAt = SLICE_WEIGHT;
-            for (int i = 0, count = header.countOrNull(); i < count; i++) {
+            for (int i = 0, count = header.count(); i < count; i++) {
                 records.next();
                 isRegular &= records.offsetDelta() == i;
                 latest = Math.max(latest, records.timestamp());
                 if (records.weight() > yieldAt) {
                     yieldAt = records.weight() + SLICE_WEIGHT;
-                    Thread.yield(); // virtual threads are not preempted, and other clients need one
+                    letOthersRun();
                 }
             }
             records.requireEnd();
             if (!(isRegular && allNodesReadIt) && records.weight() > ENTRY_WEIGHT) {
-                throw Errors.MESSAGE_TOO_LARGE.exception(
+                throw new RejectedException(
+                        "MESSAGE_TOO_LARGE",
                         "a batch may have %s bytes decompressed %s; lower batch.size"
                                 .formatted(
                                         ENTRY_WEIGHT,
@@ -73,9 +70,8 @@ public final class KafkaBatch {
                                                 ? "until all nodes are upgraded and have been seen"
                                                 : "if its records are not numbered from 0 on"));
             }
-            header.setMaxTimestamp(TimestampType.CREATE_TIME, latest);
-            header.setLastOffset(header.countOrNull() - 1L);
-            return new KafkaBatch(sent, records.weight(), isRegular && allNodesReadIt);
+            header.normalize(latest);
+            return new KafkaBatch(header.batch(), records.weight(), isRegular && allNodesReadIt);
         }
     }
 
@@ -86,48 +82,40 @@ public final class KafkaBatch {
 
     /// What to append. It shares no memory with the request.
     public Batch toBatch() {
-        return isStoredAsSent
-                ? Batch.of(Bytes.wrap(Utils.toArray(bytes)))
-                : stamp(header(bytes)).on(envelopes(bytes, 0, MAX_WEIGHT));
-    }
-
-    static DefaultRecordBatch header(ByteBuffer batch) {
-        return (DefaultRecordBatch) MemoryRecords.readableRecords(batch.slice()).firstBatch();
-    }
-
-    /// The header of `value`, if that is a Kafka batch and no envelope.
-    static Optional<DefaultRecordBatch> in(Bytes value) {
-        return !value.isEmpty() && value.byteAt(0) == 0
-                ? Optional.of(header(value.asByteBuffer()))
-                : Optional.empty();
-    }
-
-    static Stamp stamp(DefaultRecordBatch header) {
-        return new Stamp(
-                header.producerId(),
-                header.producerEpoch(),
-                header.baseSequence(),
-                header.maxTimestamp());
+        if (!isStoredAsSent) {
+            return new KafkaHeader(bytes).stamp().on(envelopes(bytes, 0, MAX_WEIGHT));
+        }
+        return Batch.of(
+                Bytes.wrap(
+                        Arrays.copyOfRange(
+                                bytes.array(),
+                                bytes.arrayOffset(),
+                                bytes.arrayOffset() + bytes.limit())));
     }
 
     /// Some envelopes of a `stored` batch, from the record at `from` on.
     static List<Bytes> unpack(Bytes stored, int from) {
+        if (from > 0) {
+            letOthersRun();
+        }
         try {
-            return envelopes(stored.shareWith(ByteBuffer::wrap), from, SLICE_WEIGHT);
-        } catch (ApiException failure) {
-            throw new CorruptLogException(
-                    "a stored batch cannot be read: " + failure.getMessage(), failure);
+            ByteBuffer batch = stored.shareWith(ByteBuffer::wrap);
+            return envelopes(batch.slice(), from, SLICE_WEIGHT);
+        } catch (RejectedException failure) {
+            // The batch was valid and its checksum is right, so the disk is not to blame.
+            throw new LogUnavailableException(
+                    "this node cannot decompress a batch: " + failure.getMessage(), failure);
         }
     }
 
     private static List<Bytes> envelopes(ByteBuffer batch, int from, long enough) {
         List<Bytes> envelopes = new ArrayList<>();
-        try (KafkaRecords records = new KafkaRecords(batch, MAX_WEIGHT)) {
+        try (KafkaRecordReader records = new KafkaRecordReader(batch, MAX_WEIGHT)) {
             for (int i = 0; i < from; i++) {
                 records.next();
             }
             long end = records.weight() + enough;
-            for (int left = header(batch).countOrNull() - from;
+            for (int left = new KafkaHeader(batch).count() - from;
                     left > 0 && records.weight() < end;
                     left--) {
                 records.next();
@@ -137,9 +125,16 @@ public final class KafkaBatch {
         return envelopes;
     }
 
-    static ApiException tooLarge() {
-        return Errors.MESSAGE_TOO_LARGE.exception(
+    // Virtual threads are not preempted, and other clients need a carrier.
+    @SuppressWarnings("ThreadPriorityCheck") // a hint, on which nothing depends
+    private static void letOthersRun() {
+        Thread.yield();
+    }
+
+    static RejectedException tooLarge() {
+        return new RejectedException(
+                "MESSAGE_TOO_LARGE",
                 "a batch may have %s bytes decompressed, and a record %s; lower batch.size, or split the value"
-                        .formatted(MAX_WEIGHT, KafkaRecords.RECORD_BYTES));
+                        .formatted(MAX_WEIGHT, KafkaRecordReader.RECORD_BYTES));
     }
 }

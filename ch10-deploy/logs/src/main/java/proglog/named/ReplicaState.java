@@ -80,8 +80,8 @@ final class ReplicaState implements LogExtension {
     }
 
     private static BatchView packed(BatchView batch) {
-        return KafkaBatch.in(batch.first())
-                .map(header -> batch.pack(header.countOrNull()))
+        return KafkaHeader.in(batch.first())
+                .map(header -> batch.pack(header.count()))
                 .orElse(batch);
     }
 

@@ -33,8 +33,8 @@ sealed interface BatchHeader permits BatchHeader.None, BatchHeader.ExpectedEnd, 
 
         /// The header of the batch whose first value is `first`.
         static BatchHeader read(Bytes first) {
-            return KafkaBatch.in(first)
-                    .<BatchHeader>map(KafkaBatch::stamp)
+            return KafkaHeader.in(first)
+                    .<BatchHeader>map(KafkaHeader::stamp)
                     .orElseGet(() -> ofEnvelope(first));
         }
 

@@ -78,8 +78,10 @@ public record StoppedLogs(ConsensusConfig node) {
                         BatchView.of(entry.command())
                                 .filter(batch ->
                                         batch.isPacked()
-                                                && batch.count() == entry.records()
-                                                && batch.first().byteAt(0) == 0)
+                                                && KafkaHeader.in(batch.first())
+                                                        .filter(header ->
+                                                                header.count() == batch.count())
+                                                        .isPresent())
                                 .ifPresent(batch -> unpack(batch, entry.firstOffset(), records)));
     }
 

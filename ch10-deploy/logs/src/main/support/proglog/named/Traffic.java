@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import proglog.Bytes;
 import proglog.observability.LogFailures;
 import proglog.observability.LogMeter;
@@ -47,9 +46,7 @@ final class Traffic implements LogMeter {
         }
         appendDuration.record(nanos / NANOS_PER_SECOND);
         appendedRecords.add(
-                KafkaBatch.in(values.getFirst())
-                        .map(DefaultRecordBatch::countOrNull)
-                        .orElse(values.size()));
+                KafkaHeader.in(values.getFirst()).map(KafkaHeader::count).orElse(values.size()));
         appendedBytes.add(bytes);
     }
 

@@ -10,9 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
@@ -138,8 +136,8 @@ final class KafkaBatchTest {
     @Test
     void correctsTheOffsetAndTheGreatestTimestampOfItsHeader() {
         MemoryRecords sent = all(CompressionType.LZ4);
-        KafkaBatch.header(sent.buffer()).setMaxTimestamp(TimestampType.LOG_APPEND_TIME, 5);
-        KafkaBatch.header(sent.buffer()).setLastOffset(Long.MAX_VALUE);
+        sent.batches().iterator().next().setMaxTimestamp(TimestampType.LOG_APPEND_TIME, 5);
+        sent.batches().iterator().next().setLastOffset(Long.MAX_VALUE);
 
         assertThat(stored(sent, true))
                 .map(Bytes::asByteBuffer)
@@ -152,7 +150,7 @@ final class KafkaBatchTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EnvelopedLog.stored(batch, Values.ENVELOPES));
-        assertThat(KafkaBatch.in(EnvelopedLog.stored(batch, Values.PLAIN))).isEmpty();
+        assertThat(KafkaHeader.in(EnvelopedLog.stored(batch, Values.PLAIN))).isEmpty();
     }
 
     @Test
@@ -168,7 +166,7 @@ final class KafkaBatchTest {
     @EnumSource
     void stopsDecompressingAtItsLimit(CompressionType type) {
         assertThatThrownBy(() -> KafkaBatch.validate(all(type).buffer(), 100_000, true))
-                .isInstanceOf(RecordTooLargeException.class);
+                .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE");
     }
 
     @ParameterizedTest
@@ -190,7 +188,7 @@ final class KafkaBatchTest {
     void rejectsARecordThatNoEnvelopeHolds() {
         MemoryRecords sent =
                 MemoryRecords.withRecords(
-                        Compression.zstd().build(), zeros(1, KafkaRecords.RECORD_BYTES - 20));
+                        Compression.zstd().build(), zeros(1, KafkaRecordReader.RECORD_BYTES - 20));
 
         assertThatThrownBy(() -> stored(sent, true)).hasMessageContaining("a record 16777216");
     }
@@ -200,11 +198,11 @@ final class KafkaBatchTest {
         byte[] twoGigabytes = {-2, -1, -1, -1, 7, 0};
         for (CompressionType type : List.of(CompressionType.NONE, CompressionType.SNAPPY)) {
             assertThatThrownBy(() -> stored(batch(type, 1, twoGigabytes), true))
-                    .isInstanceOf(RecordTooLargeException.class);
+                    .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE");
         }
         byte[] valueBeyondItsRecord = {12, 0, 0, 0, 1, 2, 7, 0};
         assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, valueBeyondItsRecord), true))
-                .isInstanceOf(InvalidRecordException.class);
+                .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
     }
 
     @ParameterizedTest
@@ -212,13 +210,13 @@ final class KafkaBatchTest {
     void rejectsAWrongCount(CompressionType type) {
         for (int count : new int[] {2, 4}) {
             assertThatThrownBy(() -> stored(batch(type, count, body(all(type))), true))
-                    .isInstanceOf(InvalidRecordException.class);
+                    .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
         }
     }
 
     @Test
     void rejectsARecordThatIsAllHeaders() {
-        Header[] headers = new Header[KafkaRecords.HEADERS + 1];
+        Header[] headers = new Header[KafkaRecordReader.HEADERS + 1];
         Arrays.fill(headers, new RecordHeader("", null));
         MemoryRecords sent =
                 MemoryRecords.withRecords(

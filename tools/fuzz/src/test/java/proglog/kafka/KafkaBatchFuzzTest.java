@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -16,6 +15,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import proglog.LogRecord;
+import proglog.grpc.RejectedException;
 import proglog.named.KafkaBatch;
 
 /// Any bytes behind a sound header are refused with one of Kafka's errors, or else a consumer gets
@@ -56,7 +56,7 @@ final class KafkaBatchFuzzTest {
                     .values()
                     .forEach(value ->
                             stored.add(new LogRecord(stored.size(), Instant.EPOCH, value)));
-        } catch (ApiException refused) {
+        } catch (RejectedException refused) {
             return; // the producer is told
         }
         assertEquals(all(sent), all(MemoryRecords.readableRecords(Envelopes.encode(stored))));

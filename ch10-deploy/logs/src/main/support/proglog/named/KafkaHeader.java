@@ -1,0 +1,70 @@
+package proglog.named;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import proglog.Bytes;
+
+/// The header of a [KafkaBatch], which begins at the position 0 of `batch`. This module reads it
+/// without Kafka's library, of which a program that embeds a node has another version, or none.
+///
+/// ```text
+///    0 base offset    17 CRC-32C of the rest   35 greatest timestamp   57 number of records
+///    8 length         21 attributes            43 producer             61 the records
+///   12 leader epoch   23 last offset delta     51 producer's epoch
+///   16 magic: 2       27 base timestamp        53 sequence
+/// ```
+record KafkaHeader(ByteBuffer batch) {
+
+    static final int BYTES = 61;
+    static final long NO_TIMESTAMP = -1;
+
+    private static final int CRC = 17;
+    private static final int ATTRIBUTES = 21;
+    private static final int BASE_TIMESTAMP = 27;
+    private static final int GREATEST_TIMESTAMP = 35;
+    private static final int PRODUCER = 43;
+    private static final int EPOCH = 51;
+    private static final int SEQUENCE = 53;
+    private static final int COUNT = 57;
+    private static final int CODEC_BITS = 7;
+
+    /// The header of `value`, if that is a Kafka batch and no envelope.
+    static Optional<KafkaHeader> in(Bytes value) {
+        return value.length() > BYTES && value.byteAt(0) == 0
+                ? Optional.of(new KafkaHeader(value.asByteBuffer()))
+                : Optional.empty();
+    }
+
+    int count() {
+        return batch.getInt(COUNT);
+    }
+
+    int codec() {
+        return batch.getShort(ATTRIBUTES) & CODEC_BITS;
+    }
+
+    long baseTimestamp() {
+        return batch.getLong(BASE_TIMESTAMP);
+    }
+
+    Stamp stamp() {
+        return new Stamp(
+                batch.getLong(PRODUCER),
+                batch.getShort(EPOCH),
+                batch.getInt(SEQUENCE),
+                batch.getLong(GREATEST_TIMESTAMP));
+    }
+
+    /// Sets the base offset to 0 and the greatest timestamp to `latest`, and clears the attributes
+    /// that only a broker may set. That changes nothing for most producers.
+    void normalize(long latest) {
+        batch.putLong(0, 0);
+        if (batch.getLong(GREATEST_TIMESTAMP) != latest || batch.getShort(ATTRIBUTES) != codec()) {
+            batch.putLong(GREATEST_TIMESTAMP, latest).putShort(ATTRIBUTES, (short) codec());
+            CRC32C checksum = new CRC32C();
+            checksum.update(batch.duplicate().position(ATTRIBUTES));
+            batch.putInt(CRC, (int) checksum.getValue());
+        }
+    }
+}
