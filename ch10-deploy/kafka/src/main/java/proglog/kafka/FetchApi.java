@@ -98,14 +98,12 @@ record FetchApi(Topics topics, MemoryPool budget) {
             int most = Math.min(enough, Math.max(1, asked.partitionMaxBytes()));
             if (counted < end && enough == 1) {
                 waiting = 1;
-            } else if (counted < end && waiting < most) {
+            }
+            while (counted < end && waiting < most) {
                 FetchedRecords more =
                         records(new OffsetRange(counted, end), (int) (most - waiting), true);
-                waiting =
-                        Math.max(
-                                waiting + more.sizeInBytes(),
-                                counted + more.count() < end ? most : 0);
-                counted = end;
+                waiting += more.sizeInBytes();
+                counted += more.count();
             }
         }
 
@@ -222,6 +220,12 @@ record FetchApi(Topics topics, MemoryPool budget) {
                 place.ifOpen(log -> place.read(log, room - before, before == 0));
             }
             sent += place.result.records().sizeInBytes();
+            if (place.waiting > 0
+                    && sent > 0
+                    && sent == before
+                    && room - sent < place.asked.partitionMaxBytes()) {
+                break; // the response is full, and further batches would be read in vain
+            }
         }
         return sent;
     }
