@@ -21,14 +21,9 @@ record MutateCommand(Course course, PrintStream out) {
     private static final String EXTENSIONS =
             "META-INF/services/org.junit.jupiter.api.extension.Extension";
 
-    // Most checks wait, so there are more processes than cores. A timeout counts as a kill, so it
-    // leaves room for a new process on a busy core.
-    private static final List<String> PACE =
-            List.of(
-                    "--threads=6",
-                    "--mutationUnitSize=12",
-                    "--timeoutConst=12000",
-                    "--timeoutFactor=4");
+    // The checks of these classes compute, so few processes with many mutants each are fastest.
+    // Other checks mostly wait for what a mutant fails to do.
+    private static final String SIMULATED = "mylog[.](storage|raft)[.].*";
 
     /// @param words a chapter, and perhaps the only classes and methods to mutate and the only
     ///   stages to run
@@ -71,10 +66,13 @@ record MutateCommand(Course course, PrintStream out) {
                 library.classPath()
                         .behind(List.of(project.resolve(ProjectFiles.RESOURCES)))
                         .behind(compiled);
+        boolean computes = targets.stream().anyMatch(name -> name.matches(SIMULATED));
         pit(
                 report,
                 classPath,
                 List.of(
+                        "--threads=" + (computes ? 4 : 8),
+                        "--mutationUnitSize=" + (computes ? 16 : 4),
                         "--mutableCodePaths=" + compiled.getFirst(),
                         "--sourceDirs=" + project.resolve(ProjectFiles.JAVA),
                         "--targetClasses=" + joined(targets, name -> name + "," + name + "$*"),
@@ -171,7 +169,8 @@ record MutateCommand(Course course, PrintStream out) {
             command.add("org.pitest.mutationtest.commandline.MutationCoverageReport");
             command.addAll(List.of("--reportDir=" + report, "--classPathFile=" + entries));
             command.addAll(List.of("--includeLaunchClasspath=false", "--outputFormats=XML,HTML"));
-            command.addAll(PACE);
+            // A timeout counts as a kill, so it leaves room for a new process on a busy core.
+            command.addAll(List.of("--timeoutConst=12000", "--timeoutFactor=4"));
             command.add("--excludedGroups=slow,optional,processes,score");
             command.add("--verbosity=VERBOSE_NO_SPINNER"); // the log has each result at once
             command.addAll(options);
