@@ -13,6 +13,7 @@ final class ElectionRules {
 
     private final Set<String> votes = new HashSet<>(); // that have arrived for the current term
     private boolean hasWon;
+    private boolean hasLost; // it has heard another leader of the current term
 
     /// Whether the server has had the votes of a majority in its current term.
     boolean hasWon() {
@@ -84,7 +85,9 @@ final class ElectionRules {
         if (term != move.term) {
             votes.clear();
             hasWon = false;
+            hasLost = false;
         }
+        hasLost |= move.received(AppendEntries.class).filter(m -> m.term() == term).isPresent();
         boolean isVote =
                 move.received(RequestVote.Reply.class)
                         .filter(reply -> reply.term() == term && reply.voteGranted())
@@ -92,10 +95,15 @@ final class ElectionRules {
                         .isPresent();
         if (move.raft.votedFor().equals(move.raft.id())) {
             votes.add(move.raft.id());
-            hasWon |= isMajority(move.voters);
+            hasWon |= !hasLost && isMajority(move.voters);
         }
         boolean leads =
                 move.raft.role() == RaftRole.LEADER || !move.sent(AppendEntries.class).isEmpty();
+        move.require(
+                hasWon || !leads || !hasLost,
+                "leads term %s, although it has heard another leader of that term. A candidate that"
+                        + " hears the leader follows it, and counts no more votes.",
+                term);
         move.require(
                 hasWon || !leads,
                 "acts as the leader of term %s without the votes of a majority in that term. The"

@@ -117,6 +117,16 @@ final class Probes {
         probe("voters-and-crash", 5, 3).gets(change).restart().wake().yes("b", 2);
         probe("lost-change", 5, 3).gets(change).entries("c", 2, 0, 0, 0, 2).wake().yes("b", 3);
         probe("no-voter", 5, 3).wake().yes("d", 1).yes("b", 1).has("d", 1, 1);
+        // Two votes lose among five voters, and would win among the three that b leaves.
+        List<LogEntry> removals =
+                List.of(
+                        new LogEntry(1, 1, new LogEntry.Blank()),
+                        new LogEntry(2, 1, VoterSet.of("a", "b", "c", "d")),
+                        new LogEntry(3, 1, VoterSet.of("a", "b", "c")));
+        probe("fewer-voters", 5, 5)
+                .wake()
+                .gets(new AppendEntries(1, "b", 0, 0, removals, 0, 0))
+                .yes("c", 1);
     }
 
     private Probe probe(String name) {

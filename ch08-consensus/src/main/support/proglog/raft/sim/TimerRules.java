@@ -19,6 +19,7 @@ final class TimerRules {
     static final int MOST_TICKS = 2 * ELECTION_TICKS + 1;
 
     private final Map<String, Long> sentTicks = new HashMap<>(); // by follower: the last request
+    private final CatchUpRule catchUp = new CatchUpRule();
     private long begunTicks; // the earliest tick at which the running timeout can have begun
     private long resetTicks; // the latest such tick
     private boolean hadWon;
@@ -53,6 +54,7 @@ final class TimerRules {
         }
         hadWon = hasWon;
         checkHeartbeats(move, now);
+        catchUp.judge(move, now);
     }
 
     private static boolean hearsLeaderOrVotes(Move move) {

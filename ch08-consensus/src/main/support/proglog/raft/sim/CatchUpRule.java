@@ -1,0 +1,56 @@
+package proglog.raft.sim;
+
+import java.util.HashMap;
+import java.util.Map;
+import proglog.raft.AppendEntries;
+import proglog.raft.OutgoingMessage;
+import proglog.raft.RaftRole;
+
+/// A leader sends a follower its next entries without waiting for a heartbeat. Only a reply to the
+/// latest request counts, since a design may ignore other replies. For one thread only.
+final class CatchUpRule {
+
+    private static final int MOST_TICKS = 2; // for a design that sends only on ticks
+
+    // All by follower.
+    private final Map<String, AppendEntries> latest = new HashMap<>();
+    private final Map<String, Long> acknowledged = new HashMap<>();
+    private final Map<String, Long> waitingSinceTicks = new HashMap<>();
+
+    void judge(Move move, long now) {
+        if (move.raft.role() != RaftRole.LEADER) {
+            latest.clear();
+            acknowledged.clear();
+        }
+        move.received(AppendEntries.Reply.class)
+                .filter(reply -> reply.success() && reply.term() == move.term)
+                .ifPresent(reply -> note(reply, move, now));
+        for (OutgoingMessage sent : move.sent) {
+            if (sent.message() instanceof AppendEntries request) {
+                latest.put(sent.to(), request);
+                waitingSinceTicks.remove(sent.to());
+            }
+        }
+        latest.keySet().retainAll(move.raft.log().voters().servers());
+        waitingSinceTicks.keySet().retainAll(latest.keySet());
+        waitingSinceTicks.forEach((follower, since) ->
+                move.require(
+                        now - since < MOST_TICKS,
+                        "has a reply which shows that %s lacks more entries, and does not send"
+                                + " them. Do not wait for the next heartbeat.",
+                        follower));
+    }
+
+    private void note(AppendEntries.Reply reply, Move move, long now) {
+        AppendEntries request = latest.get(reply.from());
+        if (request != null
+                && !request.entries().isEmpty()
+                && reply.call() == request.call()
+                && reply.matchIndex() == request.entries().getLast().index()
+                && reply.matchIndex() > acknowledged.getOrDefault(reply.from(), 0L)
+                && reply.matchIndex() < move.lastIndex) {
+            waitingSinceTicks.put(reply.from(), now);
+        }
+        acknowledged.merge(reply.from(), reply.matchIndex(), Math::max);
+    }
+}
