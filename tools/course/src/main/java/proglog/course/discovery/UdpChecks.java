@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -22,11 +23,30 @@ import proglog.course.GossipProtocol.Packet;
 public abstract class UdpChecks extends SocketChecks {
 
     private static final Duration TO_DROP = Duration.ofSeconds(30);
+    private static final byte[] NOISE = {-1, -1, -1, -1, -1};
     private static final String SEND =
             "Does the thread send every packet that tick and receive return?";
 
     /// The method that starts the reader's node.
     protected abstract GossipNode.Factory node();
+
+    /// Makes the checks of sending and receiving on the nodes of a later stage.
+    public static void checkPackets(GossipNode.Factory later) throws IOException {
+        UdpChecks checks =
+                new UdpChecks() {
+                    @Override
+                    protected GossipNode.Factory node() {
+                        return later;
+                    }
+                };
+        try {
+            checks.answersEachPing();
+            checks.closeTwice("a");
+            checks.keepsASilentMemberForAWhile();
+        } finally {
+            checks.closeAll();
+        }
+    }
 
     @Test
     void listensOnTheLoopbackAddress() throws IOException {
@@ -118,8 +138,7 @@ public abstract class UdpChecks extends SocketChecks {
                 seed = new InetSocketAddress(HOST, silent.getLocalPort());
                 b = start(node(), "b", 0, List.of(seed), "tag of b");
                 steps.add("another program sends b a datagram every 5 ms");
-                byte[] noise = {-1, -1, -1, -1, -1};
-                Thread.ofPlatform().daemon().start(() -> pester(stranger, noise, b.address()));
+                pester(stranger, NOISE, b.address());
                 await(Duration.ofMillis(100), () -> false); // the first ping of b goes unanswered
             }
             start(node(), "a", seed.getPort(), List.of(), "tag of a");
@@ -139,10 +158,28 @@ public abstract class UdpChecks extends SocketChecks {
             byte[] ping = Arrays.copyOf(packet.getData(), packet.getLength());
             closeAndFree("b", ofB);
             try (var b = new DatagramSocket(ofB)) {
-                GossipNode a = start("a", "tag of a");
-                Thread.ofPlatform().daemon().start(() -> pester(b, ping, a.address()));
+                pester(b, ping, start("a", "tag of a").address());
                 steps.add("a gets a copy of the first ping of b every 5 ms, from the address of b");
                 requireDatagrams(200, b, packet); // far more than the ticks send
+            }
+        }
+    }
+
+    @Test
+    void keepsASilentMemberForAWhile() throws IOException {
+        receivesLargePackets();
+        GossipNode a = Objects.requireNonNull(running.get("a"));
+        closeTwice("b");
+        steps.add("other programs send a stream of datagrams to a");
+        try (var stranger = new DatagramSocket(0, HOST)) {
+            for (int i = 0; i < 10; i++) {
+                pester(stranger, NOISE, a.address());
+            }
+            if (await(Duration.ofMillis(800), () -> !a.members().containsKey("b"))) {
+                throw story(
+                        "a drops b within a second, before a suspicion can have ended.",
+                        "Tick every 20 ms, not after each datagram. Keep one Swim while its"
+                            + " addresses stay the same.");
             }
         }
     }
@@ -166,9 +203,14 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     private static void pester(DatagramSocket stranger, byte[] bytes, InetSocketAddress target) {
+        var packet = new DatagramPacket(bytes, bytes.length, target);
+        Thread.ofPlatform().daemon().start(() -> repeat(stranger, packet));
+    }
+
+    private static void repeat(DatagramSocket stranger, DatagramPacket packet) {
         try {
             while (true) {
-                stranger.send(new DatagramPacket(bytes, bytes.length, target));
+                stranger.send(packet);
                 LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
             }
         } catch (IOException _) {

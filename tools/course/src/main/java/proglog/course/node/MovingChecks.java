@@ -23,6 +23,7 @@ import proglog.course.Engines;
 import proglog.course.GossipNode;
 import proglog.course.SourceOrder;
 import proglog.course.Story;
+import proglog.course.discovery.UdpChecks;
 import proglog.course.node.Census.Step;
 
 /// Stage 10e: nodes come back at other addresses, and without their disks.
@@ -50,7 +51,7 @@ public abstract class MovingChecks {
 
     /// Starts a node at a new address, and returns when it has asked DNS.
     private GossipNode start(String name, String tag) throws IOException {
-        var listen = new InetSocketAddress(Layout.HOST, Layout.port(free.next().raftAddress()));
+        InetSocketAddress listen = newAddress();
         AtomicInteger asked = new AtomicInteger();
         cluster.step("%s starts at a new address, which DNS does not know yet".formatted(name));
         GossipNode node =
@@ -112,6 +113,18 @@ public abstract class MovingChecks {
                 "The port is still taken after close.",
                 "Close the socket.");
         requireMeeting(start("a", "2"), start("b", "2"), Map.of("a", "2", "b", "2"));
+    }
+
+    @Test
+    void keepsTheRulesOfStage7e() throws IOException {
+        UdpChecks.checkPackets((name, _, seeds, tag) -> {
+            Dns names = other -> seeds.stream().filter(_ -> other.equals("seed")).findFirst();
+            return gossip().start(name, newAddress(), List.of("seed"), tag, names);
+        });
+    }
+
+    private InetSocketAddress newAddress() {
+        return new InetSocketAddress(Layout.HOST, Layout.port(free.next().raftAddress()));
     }
 
     private void requireStep(
