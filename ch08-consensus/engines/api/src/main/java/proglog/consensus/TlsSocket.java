@@ -50,7 +50,7 @@ final class TlsSocket implements Closeable {
     private final ByteBuffer decrypted;
     private boolean isDrained; // the last read took all that the socket had
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock(true);
     private final Backlog backlog = new Backlog(); // guarded by lock
     private final AtomicBoolean isWriteDue = new AtomicBoolean();
     private long writtenNanos = System.nanoTime(); // of the last progress; guarded by lock
@@ -143,6 +143,9 @@ final class TlsSocket implements Closeable {
         try {
             while (isWritten() && (!backlog.isEmpty() || tls.getHandshakeStatus() == NEED_WRAP)) {
                 encrypt();
+                if (!backlog.isEmpty() && lock.hasQueuedThreads()) {
+                    letOthersQueue();
+                }
             }
             if (isBehind != unsent.hasRemaining()) {
                 isBehind = unsent.hasRemaining();
@@ -154,6 +157,13 @@ final class TlsSocket implements Closeable {
         } finally {
             lock.unlock();
         }
+    }
+
+    // A small message must get into the backlog before megabytes of it are written.
+    @SuppressWarnings("LockNotBeforeTry") // the caller unlocks
+    private void letOthersQueue() {
+        lock.unlock();
+        lock.lock();
     }
 
     private boolean isWritten() throws IOException {
