@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 /// for the responses to the entries in flight.
 final class CommitNotices {
 
-    private static final ScopedValue<Boolean> SENDING = ScopedValue.newInstance();
+    private static final ScopedValue<CommitNotices> SENDING = ScopedValue.newInstance();
 
     private final Runnable heartbeat;
     private final Executor pool;
@@ -23,16 +23,21 @@ final class CommitNotices {
         this.pool = pool;
     }
 
-    /// Whether the heartbeat that this thread sends is a notice.
+    /// Whether the heartbeat that this thread sends is a notice. If entries have overtaken it, it
+    /// goes as an ordinary heartbeat: on the link, its response would queue behind their sync.
     static boolean isSending() {
-        return SENDING.isBound();
+        return SENDING.isBound() && SENDING.get().isQuiet();
+    }
+
+    private synchronized boolean isQuiet() {
+        return inFlight == 0;
     }
 
     /// Sends a notice as soon as no entries are in flight.
     synchronized void send() {
         isDue = inFlight > 0;
         if (!isDue) {
-            pool.execute(() -> ScopedValue.where(SENDING, true).run(heartbeat));
+            pool.execute(() -> ScopedValue.where(SENDING, this).run(heartbeat));
         }
     }
 

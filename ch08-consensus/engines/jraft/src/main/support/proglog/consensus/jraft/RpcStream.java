@@ -55,6 +55,7 @@ final class RpcStream implements RpcTransport.Listener {
             long deadline,
             long notBefore,
             int bytes,
+            boolean isAppend,
             boolean hasEntries,
             boolean isSnapshot) {}
 
@@ -104,6 +105,7 @@ final class RpcStream implements RpcTransport.Listener {
                             now + transfer + timeoutNanos,
                             now + pauseNanos,
                             bytes,
+                            RpcFrame.isAppend(request),
                             RpcFrame.hasEntries(request),
                             request instanceof InstallSnapshotRequest);
             long id = ++lastId;
@@ -155,7 +157,7 @@ final class RpcStream implements RpcTransport.Listener {
         return calls.values().stream().filter(Call::isSnapshot).map(Call::notBefore).findAny();
     }
 
-    /// When the first call since the last answer failed, if one has.
+    /// When the first call since the last answered append failed, if one has.
     Optional<Long> failingSinceNanos() {
         return failingSince;
     }
@@ -254,7 +256,7 @@ final class RpcStream implements RpcTransport.Listener {
         }
         if (result.failure() != null) {
             noteFailure();
-        } else if (failingSince.isPresent()) {
+        } else if (call.isAppend() && failingSince.isPresent()) { // a commit notice always fits
             failingSince = Optional.empty();
         }
         bytesInFlight.addAndGet(-call.bytes());
@@ -270,8 +272,7 @@ final class RpcStream implements RpcTransport.Listener {
                 && result.isStored()
                 && (mayWait || calls.isEmpty())) {
             // If no other call is in flight, JRaft has sent all entries. It only counts this
-            // answer,
-            // which takes less time than to wake another thread.
+            // answer, which takes less time than to wake another thread.
             result.pass(call.callback());
         } else {
             result.passOn(call.callback());
