@@ -90,6 +90,14 @@ final class FrameReader {
         if (position < chunkPosition || position + count > chunkPosition + chunk.length) {
             int minimum = store.readAheadBytes();
             long ahead = minimum == 0 ? 0 : Math.max(minimum, expected);
+            if (minimum > 0 && count > minimum / 4) {
+                ahead =
+                        count
+                                + (long)
+                                        Frame
+                                                .OVERHEAD_BYTES; // a part of the next frame would
+                                                                 // be read twice
+            }
             chunk =
                     store.read(
                             position,
