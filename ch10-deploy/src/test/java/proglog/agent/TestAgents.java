@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -177,7 +178,8 @@ final class TestAgents implements AutoCloseable {
 
     /// The Raft log of the named log `id` on `node`.
     Path replicaLog(String node, long id) {
-        return folder.resolve("node-%s/logs/%016x/log".formatted(node, id));
+        return folder.resolve(
+                "node-%s/logs/%s/log".formatted(node, HexFormat.of().toHexDigits(id)));
     }
 
     Path certificates() {

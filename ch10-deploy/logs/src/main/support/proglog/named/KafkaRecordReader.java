@@ -32,7 +32,7 @@ final class KafkaRecordReader implements AutoCloseable {
     static final int RECORD_BYTES = 16 << 20;
     static final int HEADERS = 10_000;
 
-    private static final int RECORD_WEIGHT = 64; // its objects, and the tags of its envelope
+    private static final long RECORD_WEIGHT = 64; // its objects, and the tags of its envelope
     private static final int HEADER_WEIGHT = 8;
     private static final int LENGTH_BYTES = 5;
     private static final int CHUNK_BYTES = 32 << 10;

@@ -22,7 +22,7 @@ public final class SourceOrder implements MethodOrderer {
             names.addAll(0, methods(type));
         }
         context.getMethodDescriptors()
-                .sort(Comparator.comparing(one -> names.indexOf(one.getMethod().getName())));
+                .sort(Comparator.comparingInt(one -> names.indexOf(one.getMethod().getName())));
     }
 
     // A class file keeps the order of the source, and reflection does not.

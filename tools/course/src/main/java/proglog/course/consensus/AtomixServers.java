@@ -102,7 +102,7 @@ final class AtomixServers implements AutoCloseable {
     }
 
     // For each kind of request, a protocol has a pair like vote(to, request), registerVoteHandler.
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "FutureReturnValueIgnored"}) // a proxy returns its futures
     private @Nullable Object call(String self, String method, Object[] arguments) {
         if (method.matches("register.*Handler")) {
             handlers.put(self + method, (Function<Object, Object>) arguments[0]);

@@ -157,7 +157,7 @@ final class PeerRpcClient implements RpcClient {
     @Override
     public boolean checkConnection(Endpoint endpoint, boolean createIfAbsent) {
         // A shared group needs no ping before its first call: its node keeps the connections.
-        return createIfAbsent || isShared
+        return (createIfAbsent || isShared)
                 ? peer(endpoint).connect()
                 : peers.containsKey(endpoint) && peer(endpoint).isConnected();
     }

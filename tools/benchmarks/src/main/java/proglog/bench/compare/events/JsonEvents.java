@@ -13,6 +13,7 @@ final class JsonEvents {
 
     static final int COUNT = 50_000;
 
+    @SuppressWarnings("InlineFormatString") // too wide for the place of its use
     private static final String FORMAT =
             """
             {"schema":"shop.events.v2","timestamp":%s,"user":"%s","type":"%s",\
