@@ -61,6 +61,11 @@ public abstract class RefreshingChecks extends ChannelChecks {
         cluster.kill("b");
         cluster.kill("c");
         channel.awaitResult("a, b, c", MAJORITY);
+        cluster.step("a lists a and b, and then only itself");
+        cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
+        channel.awaitResult("a, b", MAJORITY);
+        cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 1);
+        channel.awaitResult("a leads", MAJORITY);
     }
 
     @Test
