@@ -84,7 +84,8 @@ final class Expiry {
     synchronized void startIfLimited() {
         if (stopTimer.isEmpty() && !isClosed && log.retention().settings().forgets()) {
             stopTimer =
-                    Optional.of(SharedTimer.every(PERIOD, GroupThreads.UPKEEP, this::checkIfOpen));
+                    Optional.of(
+                            SharedTimer.every(PERIOD, GroupThreads.RETENTION, this::checkIfOpen));
         }
     }
 

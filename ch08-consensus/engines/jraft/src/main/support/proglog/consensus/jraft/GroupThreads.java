@@ -26,6 +26,10 @@ final class GroupThreads {
     /// For periodic checks, which come for all groups at once and must not delay appends.
     static final Executor UPKEEP = new Workers("raft-upkeep", 1, Duration.ofMillis(25));
 
+    /// For retention, which may sync files of hundreds of logs in a row. A watchdog's question that
+    /// waited behind that would look like a stall.
+    static final Executor RETENTION = new Workers("raft-retention", 2, Duration.ofMillis(25));
+
     /// For what waits for the disk, such as a sync or a vote. Each task gets a thread at once.
     static final Executor BLOCKING = new Callbacks("raft-io-", WORKERS);
 
