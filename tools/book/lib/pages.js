@@ -65,6 +65,8 @@ export const groups = [
     text: 'How it is made',
     pages: [
       ...files('docs', /\.md$/).filter((file) => !placed.has(file)),
+      'ch08-consensus/engines/jraft/README.md',
+      'ch10-deploy/logs/README.md',
       '.github/CONTRIBUTING.md',
       'tools/workbook/README.md',
       'ch10-deploy/THIRD-PARTY.md',
