@@ -53,6 +53,7 @@ final class KafkaStallsTest {
         kafka = new TestKafka(agents, List.of("a"));
         agents.settings("a").put(Setting.KAFKA_PLAINTEXT, "true");
         agents.settings("a").put(Setting.KAFKA_AUTO_CREATE, "99");
+        agents.settings("a").put(Setting.MAX_LOG_COPIES, "64");
         List<String> small =
                 List.of("env", "JAVA_TOOL_OPTIONS=-Xmx256m -XX:+ExitOnOutOfMemoryError");
         node = ServeProcess.start(folder, small, agents.settings("a"));
