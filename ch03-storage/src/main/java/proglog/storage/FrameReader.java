@@ -91,12 +91,8 @@ final class FrameReader {
             int minimum = store.readAheadBytes();
             long ahead = minimum == 0 ? 0 : Math.max(minimum, expected);
             if (minimum > 0 && count > minimum / 4) {
-                ahead =
-                        count
-                                + (long)
-                                        Frame
-                                                .OVERHEAD_BYTES; // a part of the next frame would
-                                                                 // be read twice
+                // A part of the next frame would be read twice.
+                ahead = count + (long) Frame.OVERHEAD_BYTES;
             }
             chunk =
                     store.read(

@@ -249,7 +249,7 @@ final class KafkaStallsTest {
     }
 
     @Test
-    void storesACompressedBatchOfManyEntriesOnceAndInOrder() throws IOException {
+    void storesHugeCompressedBatchesOnceAndInOrder() throws IOException {
         RawKafka raw = connect();
         long producer = raw.newProducer();
         List<MemoryRecords> batches =

@@ -265,7 +265,7 @@ final class Connection implements FrameReader.Receiver {
             if (patience.hasPassed()) {
                 throw new IllegalStateException(
                         ("the node is overloaded: a request has waited %s s for memory; send less,"
-                             + " or give the node more heap")
+                                        + " or give the node more heap")
                                 .formatted(Limits.PATIENCE.toSeconds()));
             }
         }

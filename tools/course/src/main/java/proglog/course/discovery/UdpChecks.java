@@ -179,7 +179,7 @@ public abstract class UdpChecks extends SocketChecks {
                 throw story(
                         "a drops b within a second, before a suspicion can have ended.",
                         "Tick every 20 ms, not after each datagram. Keep one Swim while its"
-                            + " addresses stay the same.");
+                                + " addresses stay the same.");
             }
         }
     }
