@@ -53,19 +53,19 @@ final class FailureDetails {
 
     /// The code that a server of ours has given as the reason.
     static Optional<String> reason(StatusRuntimeException received) {
-        return info(received).map(Info::reason);
+        return info(received).map(ErrorInfo::reason);
     }
 
-    private record Info(String reason, Map<String, String> metadata) {}
+    private record ErrorInfo(String reason, Map<String, String> metadata) {}
 
-    private static Optional<Info> info(StatusRuntimeException received) {
+    private static Optional<ErrorInfo> info(StatusRuntimeException received) {
         try {
             for (ByteString detail : messages(status(received), STATUS_DETAILS)) {
                 Any any = Any.parseFrom(detail);
                 if (any.getTypeUrl().endsWith("/google.rpc.ErrorInfo")) {
                     UnknownFieldSet info = UnknownFieldSet.parseFrom(any.getValue());
                     return DOMAIN.equals(text(info, INFO_DOMAIN))
-                            ? Optional.of(new Info(text(info, INFO_REASON), metadata(info)))
+                            ? Optional.of(new ErrorInfo(text(info, INFO_REASON), metadata(info)))
                             : Optional.empty();
                 }
             }
@@ -84,7 +84,7 @@ final class FailureDetails {
                 : UnknownFieldSet.parseFrom(details);
     }
 
-    private static Optional<CommitLogException> failure(Info info, String message) {
+    private static Optional<CommitLogException> failure(ErrorInfo info, String message) {
         Map<String, String> metadata = info.metadata();
         return switch (info.reason()) {
             case OFFSET_OUT_OF_RANGE -> outOfRange(metadata);
