@@ -40,9 +40,9 @@ public abstract class UdpChecks extends SocketChecks {
                     }
                 };
         try {
-            checks.answersEachPing();
+            checks.requireAcks();
             checks.closeTwice("a");
-            checks.keepsASilentMemberForAWhile();
+            checks.requirePatience();
         } finally {
             checks.closeAll();
         }
@@ -95,6 +95,10 @@ public abstract class UdpChecks extends SocketChecks {
 
     @Test
     void receivesLargePackets() throws IOException {
+        exchangeLargePackets();
+    }
+
+    private void exchangeLargePackets() throws IOException {
         start("b", "b".repeat(3_000), start("a", "a".repeat(3_000)));
 
         awaitAgreement(
@@ -150,6 +154,10 @@ public abstract class UdpChecks extends SocketChecks {
 
     @Test
     void answersEachPing() throws IOException {
+        requireAcks();
+    }
+
+    private void requireAcks() throws IOException {
         var packet = new DatagramPacket(new byte[Packet.MAX_BYTES], Packet.MAX_BYTES);
         try (var seed = new DatagramSocket(0, HOST)) {
             var silent = new InetSocketAddress(HOST, seed.getLocalPort());
@@ -167,7 +175,11 @@ public abstract class UdpChecks extends SocketChecks {
 
     @Test
     void keepsASilentMemberForAWhile() throws IOException {
-        receivesLargePackets();
+        requirePatience();
+    }
+
+    private void requirePatience() throws IOException {
+        exchangeLargePackets();
         GossipNode a = Objects.requireNonNull(running.get("a"));
         closeTwice("b");
         steps.add("other programs send a stream of datagrams to a");
