@@ -39,6 +39,16 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>ch04-grpc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch10-logs</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>ch10-kafka</artifactId>
       <scope>test</scope>
     </dependency>
