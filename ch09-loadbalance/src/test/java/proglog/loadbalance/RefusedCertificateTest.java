@@ -36,7 +36,7 @@ final class RefusedCertificateTest {
             cluster.kill("a");
             assertThat(running.poll(Duration.ofMillis(100))).isEmpty();
             Files.move(folder.resolve("certs"), folder.resolve("former"));
-            var _ = TestCertificates.make(folder.resolve("certs"));
+            var _ = TestCertificates.foreign(folder.resolve("certs"));
             cluster.start("a");
 
             try (Proglog stranger = Proglog.connect(cluster.target(), former);

@@ -125,7 +125,7 @@ final class AdminPortTest {
 
     @Test
     void rejectsCertificatesOfAnotherAuthority() throws Exception {
-        Path others = TestCertificates.make(folder.resolve("others")).folder();
+        Path others = TestCertificates.foreign(folder.resolve("others")).folder();
         HttpClient stranger = PemClient.in(others, Optional.of("root"));
 
         assertThatThrownBy(() -> get("https", "/metrics", stranger))

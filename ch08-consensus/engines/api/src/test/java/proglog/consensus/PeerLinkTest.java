@@ -89,7 +89,7 @@ final class PeerLinkTest {
     @BeforeAll
     static void makeCertificates() {
         ours = TestCertificates.make(folder.resolve("ours"));
-        foreign = TestCertificates.make(folder.resolve("foreign"));
+        foreign = TestCertificates.foreign(folder.resolve("foreign"));
     }
 
     @BeforeEach

@@ -121,7 +121,7 @@ final class PeerNetworkTest {
     @Test
     void refusesPlaintextClientsAndForeignCertificates() throws IOException {
         TestCertificates certificates = TestCertificates.make(folder.resolve("ours"));
-        TestCertificates foreign = TestCertificates.make(folder.resolve("foreign"));
+        TestCertificates foreign = TestCertificates.foreign(folder.resolve("foreign"));
         try (LoggedLines logged = LoggedLines.of("proglog.security");
                 PeerNetwork a = certificates.network("ours");
                 PeerNetwork stranger = foreign.network("ours")) {
