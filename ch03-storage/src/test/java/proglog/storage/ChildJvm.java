@@ -21,9 +21,16 @@ import java.util.stream.Stream;
 /// standard input ends. So it does not outlive the test.
 final class ChildJvm implements AutoCloseable {
 
+    /// The option that turns log output off.
+    static final String SILENT = "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider";
+
     private static final int LIFETIME_SECONDS = 110;
     private static final List<String> QUICK_START =
-            List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:+UseSerialGC");
+            List.of(
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-BytecodeVerificationRemote");
 
     private final Process process;
     private final BufferedReader out;
@@ -42,11 +49,7 @@ final class ChildJvm implements AutoCloseable {
 
     /// The same without log output: to configure it takes most of a start.
     static ChildJvm startSilent(Class<?> main, Object... arguments) {
-        return start(
-                List.of("-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider"),
-                Map.of(),
-                main,
-                arguments);
+        return start(List.of(SILENT), Map.of(), main, arguments);
     }
 
     static ChildJvm start(

@@ -69,6 +69,7 @@ class SmallHeapTest {
         arguments[0] = what;
         arguments[1] = directory.resolve(name);
         System.arraycopy(more, 0, arguments, 2, more.length);
-        return ChildJvm.start(List.of("-Xmx64m"), Map.of(), BigLogMain.class, arguments);
+        return ChildJvm.start(
+                List.of("-Xmx64m", ChildJvm.SILENT), Map.of(), BigLogMain.class, arguments);
     }
 }
