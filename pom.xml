@@ -88,6 +88,9 @@
     <tests.timeout>120 s</tests.timeout>
     <!-- A module's own JVM flags, after those of test.flags, which says when to set them. Tests run in the module's folder. -->
     <tests.flags/>
+    <!-- A later chapter in whose JVMs and folder ./proglog test may run this module's tests, to save a JVM's warm-up.
+         Such tests name their module's files as ../ch05-security/acl, and not as acl. -->
+    <tests.host/>
     <!-- A module whose tests start programs from jars says integration-test: only `verify` runs them. -->
     <tests.phase>test</tests.phase>
 

@@ -15,6 +15,7 @@
   <description>The commit log's contract, a log in memory, and an HTTP server for any log.</description>
 
   <properties>
+    <tests.host>ch06-observability</tests.host>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main</pit.excludedClasses>

@@ -15,6 +15,7 @@
   <description>A commit log served over gRPC, and a client that is a commit log.</description>
 
   <properties>
+    <tests.host>ch06-observability</tests.host>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.v1.*,*.Main,*.ServerCommand</pit.excludedClasses>

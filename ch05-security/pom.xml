@@ -15,6 +15,7 @@
   <description>Mutual TLS, development certificates and an access list.</description>
 
   <properties>
+    <tests.host>ch06-observability</tests.host>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main</pit.excludedClasses>

@@ -15,6 +15,7 @@
   <description>Members that find each other by gossip, over mutual TLS.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main,*.AtomixMembership,*.Swim*,*.Transport*,*.OutboundConnection*,*.ConnectionPool*,*.InboundConnection,*.Resolver,*.StartId,*.ListenerThread,*.PeerExchange,*.PeerFinder,*.RequestHandlers,*.ConnectionLog,*.PeerLogs,*.DiscoveryOptions</pit.excludedClasses>
     <pit.score>85</pit.score>

@@ -15,6 +15,7 @@
   <description>One log on several nodes, by Raft.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <tests.flags>@../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeWiring,*.NodeCommand,*.NodeOptions,*.NodeConfig</pit.excludedClasses>

@@ -15,6 +15,7 @@
   <description>A client that knows the cluster: appends go to the leader, reads to the followers.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.v1.*,*.Main</pit.excludedClasses>
     <pit.score>85</pit.score>

@@ -16,6 +16,7 @@
   <description>A port on which Kafka's clients and tools use the named logs.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <pit.classes>*.AclsApi,*.Backlog,*.Brokers,*.ConsumerGroup,*.Coordinator,*.Coordinator$*,*.GreatestTimestamp,*.GroupExpiry,*.GroupRoom,*.GroupRoom$*,*.MemoryPool,*.MemoryPool$*,*.Operations,*.ProducedBatch,*.Seat,*.StaticMembers</pit.classes>
     <pit.score>85</pit.score>
     <pit.excludedTests>*ConnectionTest,*FetchApiTest,*ProduceApiTest</pit.excludedTests>

@@ -16,6 +16,7 @@
   <description>Further logs in a cluster, each a Raft group with three copies.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <pit.classes>*.ActiveProducer,*.BatchTable,*.Catalogue,*.CatchUp,*.ElectionTurns,*.History,*.KafkaBatch,*.LogNames,*.Placement,*.ReplicaSet,*.Sequences,*.Sequences$*,*.TimeIndex,*.VoterStep</pit.classes>
     <pit.score>85</pit.score>
     <pit.excludedTests>*CompactionModelTest,*CleanerTest,*ReconcilerTest,*ReplicaLifecycleTest</pit.excludedTests>

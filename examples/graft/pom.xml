@@ -16,6 +16,7 @@
   <description>The replicated log as a library.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

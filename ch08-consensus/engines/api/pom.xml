@@ -16,6 +16,7 @@
   <description>What a replicated log needs of Raft, and the network between its nodes.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <tests.flags>@../../../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.PeerConnection*</pit.excludedClasses>

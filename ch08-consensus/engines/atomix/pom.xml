@@ -16,6 +16,7 @@
   <description>Atomix's Raft as an engine, with the repairs it needs.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <tests.flags>@../../../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>proglog.*</pit.excludedClasses>

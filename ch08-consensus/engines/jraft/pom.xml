@@ -16,6 +16,7 @@
   <description>The default engine: SOFAJRaft on chapter 3's log.</description>
 
   <properties>
+    <tests.host>ch10-deploy</tests.host>
     <tests.flags>@../../../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.jraft.JRaftStateMachine*,*.jraft.ReadIndexRequests*,*.jraft.RpcStream*,*.jraft.VoterConnections*,*.jraft.JRaftConsensus*,*.jraft.PeerClient*,*.jraft.InboundStream*,*.jraft.PeerRpc*,*.jraft.JRaftStats*,*.jraft.Proposal,*.jraft.JRaftNode*,*.jraft.LeadershipTracker,*.jraft.JRaftOptions,*.jraft.SnapshotScheduler*,*.jraft.StateSnapshots,*.jraft.JRaftStorageFactory,*.jraft.ConfigurationChanges*</pit.excludedClasses>

@@ -21,7 +21,7 @@ final class NodeClientTest {
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
     void canCallEveryMethod() throws IOException, InterruptedException {
-        NodeClient client = NodeClient.install(Path.of("target", "node"));
+        NodeClient client = NodeClient.install(Path.of("../ch04-grpc/target/node"));
         try (Loopback loopback = new Loopback();
                 InMemoryLog log = new InMemoryLog()) {
             LogServer server = loopback.serve(log);

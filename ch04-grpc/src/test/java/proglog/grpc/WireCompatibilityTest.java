@@ -109,7 +109,8 @@ final class WireCompatibilityTest {
 
     @Test
     void documentsEveryDeclaration() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("src/main/proto/log/v1/log.proto"));
+        List<String> lines =
+                Files.readAllLines(Path.of("../ch04-grpc/src/main/proto/log/v1/log.proto"));
         int declarations = 0;
         for (int i = 1; i < lines.size(); i++) {
             if (DECLARATION.matcher(lines.get(i)).matches()

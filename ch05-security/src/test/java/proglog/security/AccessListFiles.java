@@ -48,7 +48,7 @@ record AccessListFiles(Path model, Path policy) {
 
     static String shipped(String name) {
         try {
-            return Files.readString(Path.of("acl", name));
+            return Files.readString(Path.of("../ch05-security/acl", name));
         } catch (IOException missing) {
             throw new AssertionError(missing);
         }

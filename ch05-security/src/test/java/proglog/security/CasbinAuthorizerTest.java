@@ -33,7 +33,9 @@ final class CasbinAuthorizerTest {
     void theShippedPolicyPermitsRootOnly(String subject, Action action, boolean allowed)
             throws IOException {
         CasbinAuthorizer shipped =
-                CasbinAuthorizer.open(Path.of("acl/model.conf"), Path.of("acl/policy.csv"));
+                CasbinAuthorizer.open(
+                        Path.of("../ch05-security/acl/model.conf"),
+                        Path.of("../ch05-security/acl/policy.csv"));
 
         assertThat(permits(shipped, subject, action)).isEqualTo(allowed);
         assertThat(shipped.permits(new Subject(subject), "another log", action)).isFalse();

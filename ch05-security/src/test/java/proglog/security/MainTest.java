@@ -27,7 +27,12 @@ final class MainTest {
 
     @Test
     void namesACertificateThatIsMissing() {
-        assertThat(run("--certs", folder.toString(), "--acl-policy", "acl/policy.csv"))
+        assertThat(
+                        run(
+                                "--certs",
+                                folder.toString(),
+                                "--acl-policy",
+                                "../ch05-security/acl/policy.csv"))
                 .isEqualTo(1);
         assertThat(printed.toString()).startsWith("proglog: " + folder).contains("does not exist");
     }
@@ -75,7 +80,7 @@ final class MainTest {
             "--data",
             folder.resolve("data").toString(),
             "--acl-model",
-            "acl/model.conf"
+            "../ch05-security/acl/model.conf"
         };
         System.arraycopy(rest, 0, all, arguments.length, rest.length);
         return main.execute(all);

@@ -27,7 +27,7 @@ final class NodeOverTlsTest {
 
     @BeforeAll
     static void install() throws IOException, InterruptedException {
-        client = NodeClient.install(Path.of("target", "node"));
+        client = NodeClient.install(Path.of("../ch05-security/target/node"));
     }
 
     @Test

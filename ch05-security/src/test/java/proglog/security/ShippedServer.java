@@ -26,7 +26,7 @@ final class ShippedServer implements AutoCloseable {
     /// Makes the certificates in `folder`.
     static ShippedServer start(Path folder) throws IOException {
         assertThat(CertsCommand.commandLine().execute("--dir", folder.toString())).isZero();
-        Path acl = Path.of("acl");
+        Path acl = Path.of("../ch05-security/acl");
         Security security =
                 Security.open(folder, acl.resolve("model.conf"), acl.resolve("policy.csv"));
         return new ShippedServer(

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A reader finds each rule of the paper's figure 2 by its words.
 final class Figure2Test {
 
-    private static final Path SOURCES = Path.of("src/main/java/proglog/raft");
+    private static final Path SOURCES = Path.of("../ch08-consensus/src/main/java/proglog/raft");
 
     @ParameterizedTest
     @CsvSource(

@@ -5,28 +5,33 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
-/// The classes that are still to be run, the longest of a module first. For many threads.
+/// The classes that are still to be run, the longest of a host first. For many threads.
 final class Backlog {
 
-    private static final Duration START = Duration.ofSeconds(10); // what another JVM costs
+    private static final Duration START = Duration.ofSeconds(30); // what another JVM costs
 
-    private final Map<Module, Deque<TestClass>> waiting = new HashMap<>();
-    private final Map<Module, Integer> workers = new HashMap<>();
+    private final Map<Host, Deque<TestClass>> waiting = new HashMap<>();
+    private final Map<Host, Integer> workers = new HashMap<>();
     private final Map<TestClass, Duration> expected = new HashMap<>();
+    private final Set<Module> begun = new HashSet<>();
 
     /// @param known how long classes took the last time, by name
-    Backlog(List<TestClass> tests, Map<String, Duration> known) {
+    Backlog(List<TestClass> tests, Map<String, Duration> known, Function<Module, Host> hosts) {
         for (TestClass test : tests) {
             expected.put(test, known.getOrDefault(test.name(), guess(test)));
         }
         tests.stream()
                 .sorted(Comparator.comparing(expected::get).reversed())
                 .forEach(test ->
-                        waiting.computeIfAbsent(test.module(), _ -> new ArrayDeque<>()).add(test));
+                        waiting.computeIfAbsent(hosts.apply(test.module()), _ -> new ArrayDeque<>())
+                                .add(test));
     }
 
     private static Duration guess(TestClass test) {
@@ -42,49 +47,62 @@ final class Backlog {
         return test.tags().contains("seconds") ? Duration.ofSeconds(4) : Duration.ofMillis(300);
     }
 
-    /// The module that another JVM helps most, if any.
-    synchronized Optional<Module> join() {
-        Optional<Module> chosen =
+    /// The host that another JVM helps most, if any.
+    synchronized Optional<Host> join() {
+        Optional<Host> chosen =
                 waiting.keySet().stream()
-                        .filter(module -> !waiting(module).isEmpty())
-                        .filter(module -> workers(module) == 0 || needsHelp(module))
+                        .filter(host -> !waiting(host).isEmpty())
+                        .filter(host -> workers(host) == 0 || needsHelp(host))
                         .max(
                                 Comparator.comparing(
-                                        module -> left(module).dividedBy(workers(module) + 1L)));
-        chosen.ifPresent(module -> workers.merge(module, 1, Integer::sum));
+                                        host -> left(host).dividedBy(workers(host) + 1L)));
+        chosen.ifPresent(host -> workers.merge(host, 1, Integer::sum));
         return chosen;
     }
 
-    // Each JVM loads and compiles the same classes again. So a module gets another one only if it
+    // Each JVM loads and compiles the same classes again. So a host gets another one only if it
     // would otherwise end last.
-    private boolean needsHelp(Module module) {
+    private boolean needsHelp(Host host) {
         Duration all =
                 waiting.keySet().stream().map(this::left).reduce(Duration.ZERO, Duration::plus);
         Duration share =
                 all.dividedBy(workers.values().stream().mapToLong(count -> count).sum() + 1);
-        return left(module).compareTo(START) > 0
-                && left(module).dividedBy(workers(module)).compareTo(share) > 0;
+        return left(host).compareTo(START) > 0
+                && left(host).dividedBy(workers(host)).compareTo(share) > 0;
     }
 
-    /// Takes the longest class of `module`.
-    synchronized Optional<TestClass> next(Module module) {
-        return Optional.ofNullable(waiting(module).poll());
+    /// Takes a class for a JVM of `host` that has run classes of the modules `warm`. It is the
+    /// longest class of those modules, else of a module that no JVM has begun, else of any.
+    synchronized Optional<TestClass> next(Host host, Set<Module> warm) {
+        Deque<TestClass> tests = waiting(host);
+        Optional<TestClass> next =
+                tests.stream()
+                        .filter(test -> warm.contains(test.module()))
+                        .findFirst()
+                        .or(() ->
+                                tests.stream()
+                                        .filter(test -> !begun.contains(test.module()))
+                                        .findFirst())
+                        .or(() -> tests.stream().findFirst());
+        next.ifPresent(tests::remove);
+        next.map(TestClass::module).ifPresent(begun::add);
+        return next;
     }
 
-    synchronized void leave(Module module) {
-        workers.merge(module, -1, Integer::sum);
+    synchronized void leave(Host host) {
+        workers.merge(host, -1, Integer::sum);
     }
 
-    private Deque<TestClass> waiting(Module module) {
-        return waiting.getOrDefault(module, new ArrayDeque<>());
+    private Deque<TestClass> waiting(Host host) {
+        return waiting.getOrDefault(host, new ArrayDeque<>());
     }
 
-    private int workers(Module module) {
-        return workers.getOrDefault(module, 0);
+    private int workers(Host host) {
+        return workers.getOrDefault(host, 0);
     }
 
-    private Duration left(Module module) {
-        return waiting(module).stream()
+    private Duration left(Host host) {
+        return waiting(host).stream()
                 .map(test -> expected.getOrDefault(test, Duration.ZERO))
                 .reduce(Duration.ZERO, Duration::plus);
     }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// `./proglog test`. Exit codes: 0 all passed, 1 something failed, 2 it was asked for what there is
 /// not, or no test of it ran.
@@ -37,7 +38,10 @@ final class Main {
         Path file = root.resolve("target/test-times.tsv");
         Reporter reporter = new Reporter(out, System.getenv("PROGLOG_TERMINALS") != null, tests);
         for (Stage stage : Stage.of(tests, options.jobs())) {
-            new Suite(options, new Backlog(stage.tests(), Times.read(file)), reporter)
+            // A slow test may instrument its JVM, as Lincheck does.
+            Function<Module, Host> hosts =
+                    options.withSlow() ? Host::alone : Host.among(stage.modules());
+            new Suite(options, new Backlog(stage.tests(), Times.read(file), hosts), reporter)
                     .run(stage.jobs());
         }
         Times times = new Times(reporter.results());

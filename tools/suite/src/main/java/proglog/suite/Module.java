@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import proglog.learn.ClassPath;
 import proglog.learn.TestSettings;
 
 /// A module of the build. Immutable.
@@ -26,6 +27,11 @@ record Module(Path root, String path) {
 
     TestSettings settings() {
         return new TestSettings(root, folder());
+    }
+
+    /// What its tests run on.
+    ClassPath classPath() {
+        return ClassPath.built(folder());
     }
 
     private static String read(Path file) {

@@ -77,7 +77,7 @@ final class Reporter {
         line("");
         line("FAILED %s.%s".formatted(test.simpleName(), failure.test()));
         line(failure.reason().strip().indent(2).stripTrailing());
-        Path printed = WorkerProcess.printed(test.module()).resolve(test.name() + ".txt");
+        Path printed = WorkerProcess.printed(test);
         List<String> lines = failure.printed(read(printed));
         if (!lines.isEmpty()) {
             line(

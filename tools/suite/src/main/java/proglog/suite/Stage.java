@@ -20,4 +20,8 @@ record Stage(List<TestClass> tests, int jobs) {
                         tests.stream().filter(TestClass::isHeavy).toList(),
                         Math.max(1, jobs / NODES)));
     }
+
+    List<Module> modules() {
+        return tests.stream().map(TestClass::module).distinct().toList();
+    }
 }

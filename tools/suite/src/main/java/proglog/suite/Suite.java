@@ -3,13 +3,15 @@ package proglog.suite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Runs classes of tests: each JVM takes the next one of its module, and when there is none it
-/// makes room for another module's. For one thread only.
+/// Runs classes of tests: each JVM takes the next one of its [Host], and when there is none it
+/// makes room for another host's. For one thread only.
 final class Suite {
 
     private final Options options;
@@ -45,29 +47,29 @@ final class Suite {
     }
 
     private void work(int number) {
-        for (Optional<Module> module = backlog.join();
-                module.isPresent();
-                module = backlog.join()) {
+        for (Optional<Host> host = backlog.join(); host.isPresent(); host = backlog.join()) {
             try {
-                work(module.get(), number);
+                work(host.get(), number);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } finally {
-                backlog.leave(module.get());
+                backlog.leave(host.get());
             }
         }
     }
 
-    private void work(Module module, int number) throws IOException {
-        Optional<TestClass> next = backlog.next(module);
+    private void work(Host host, int number) throws IOException {
+        Set<Module> warm = new HashSet<>();
+        Optional<TestClass> next = backlog.next(host, warm);
         while (next.isPresent()) {
             try (WorkerProcess worker =
                     WorkerProcess.start(
-                            module, options.selection(module), options.withSlow(), number)) {
+                            host, options.selection(host.module()), options.withSlow(), number)) {
                 while (next.isPresent() && worker.isAlive()) {
+                    warm.add(next.get().module());
                     reporter.begins(next.get());
                     reporter.ended(worker.run(next.get()));
-                    next = backlog.next(module);
+                    next = backlog.next(host, warm);
                 }
             }
         }

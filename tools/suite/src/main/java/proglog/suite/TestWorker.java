@@ -18,8 +18,9 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherExecutionRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/// Runs the classes that its input names, in the folder of their module. Each has a file for what
-/// it prints; what came of it goes to the standard output, in lines that begin with [#MARK].
+/// Runs the classes that its input names. A line of the input has a class, the file for what the
+/// class prints, and the class path of its module, with tabs between them. The results go to the
+/// standard output, in lines that begin with [#MARK].
 ///
 /// The input ends: so does the process.
 final class TestWorker {
@@ -31,11 +32,11 @@ final class TestWorker {
 
     /// Runs what it is told.
     ///
-    /// @param args the selection, whether slow tests take part, and a folder for what is printed
+    /// @param args the selection, and whether slow tests take part
     static void main(String[] args) throws IOException {
         Selection selection = Selection.valueOf(args[0]);
         boolean withSlow = Boolean.parseBoolean(args[1]);
-        Path folder = Files.createDirectories(Path.of(args[2]));
+
         PrintStream suite =
                 new PrintStream(
                         new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
@@ -47,9 +48,12 @@ final class TestWorker {
         BufferedReader jobs =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         Launcher launcher = LauncherFactory.create();
-        for (String name = jobs.readLine(); name != null; name = jobs.readLine()) {
+        for (String line = jobs.readLine(); line != null; line = jobs.readLine()) {
+            String[] job = line.split("\t", -1);
+            // A program that a test starts gets only the classes of the test's own module.
+            System.setProperty("java.class.path", job[2]);
             LauncherDiscoveryRequestBuilder request =
-                    LauncherDiscoveryRequestBuilder.request().selectors(selectClass(name));
+                    LauncherDiscoveryRequestBuilder.request().selectors(selectClass(job[0]));
             if (!withSlow) {
                 // The tag `processes` is slow only for this runner: `./learn` runs such checks.
                 // ReadmeCommandsTest starts and kills the model answer's processes instead.
@@ -60,7 +64,7 @@ final class TestWorker {
                 case EXTERNAL -> request.filters(TagFilter.includeTags(TestClass.EXTERNAL));
                 case ALL -> {}
             }
-            try (OutputStream file = Files.newOutputStream(folder.resolve(name + ".txt"))) {
+            try (OutputStream file = Files.newOutputStream(Path.of(job[1]))) {
                 output.to(file);
                 SuiteListener lines = new SuiteListener(suite, printed);
                 launcher.execute(

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import proglog.learn.ClassPath;
 
-/// A JVM with the class path of one module, which runs one class of tests after the other. For one
+/// A JVM with the class path of one [Host], which runs one class of tests after the other. For one
 /// thread only.
 final class WorkerProcess implements AutoCloseable {
 
@@ -23,21 +23,20 @@ final class WorkerProcess implements AutoCloseable {
     // machine.
     private static final Duration PATIENCE = Duration.ofMinutes(50);
 
-    private final Module module;
     private final Process process;
     private final BufferedReader results;
     private final PrintWriter jobs;
 
-    private WorkerProcess(Module module, Process process) {
-        this.module = module;
+    private WorkerProcess(Process process) {
         this.process = process;
         this.results = process.inputReader(StandardCharsets.UTF_8);
         this.jobs = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
     }
 
     /// @param number which no other JVM that runs at the same time has
-    static WorkerProcess start(Module module, Selection selection, boolean withSlow, int number)
+    static WorkerProcess start(Host host, Selection selection, boolean withSlow, int number)
             throws IOException {
+        Module module = host.module();
         Path root = module.root();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -48,24 +47,23 @@ final class WorkerProcess implements AutoCloseable {
                         "-Djunit.jupiter.execution.timeout.testable.method.default="
                                 + module.settings().timeout(),
                         "-cp",
-                        ClassPath.built(module.folder())
+                        host.classPath()
                                 .and(ClassPath.built(root.resolve("tools/suite")))
                                 .toString(),
                         TestWorker.class.getName(),
                         selection.name(),
-                        String.valueOf(withSlow),
-                        printed(module).toString()));
+                        String.valueOf(withSlow)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(module.folder().toFile())
                         .redirectErrorStream(true);
         builder.environment().remove("PROGLOG_TERMINALS"); // its output goes to this process
-        return new WorkerProcess(module, builder.start());
+        return new WorkerProcess(builder.start());
     }
 
-    /// The folder of what the tests of a module print.
-    static Path printed(Module module) {
-        return module.folder().resolve("target/test-output");
+    /// The file with what a class has printed.
+    static Path printed(TestClass test) {
+        return test.module().folder().resolve("target/test-output", test.name() + ".txt");
     }
 
     /// Runs a class; one that ends its JVM, or does not end, has failed.
@@ -75,7 +73,8 @@ final class WorkerProcess implements AutoCloseable {
         List<String> skipped = new ArrayList<>();
         Thread watchdog = Thread.ofVirtual().name("watchdog").start(this::endIfStuck);
         try {
-            jobs.println(test.name());
+            Files.createDirectories(printed(test).getParent());
+            jobs.println(test.name() + "\t" + printed(test) + "\t" + test.module().classPath());
             for (String line = results.readLine(); line != null; line = results.readLine()) {
                 int mark = line.indexOf(TestWorker.MARK);
                 if (mark != 0) { // a process that a test has started
@@ -139,10 +138,7 @@ final class WorkerProcess implements AutoCloseable {
 
     private void note(TestClass test, String line) throws IOException {
         Files.writeString(
-                printed(module).resolve(test.name() + ".txt"),
-                line + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+                printed(test), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     @Override

@@ -19,8 +19,8 @@ final class BacklogTest {
                         .map(name -> new Module(Path.of("root"), name))
                         .map(module -> new TestClass(module, "ATest", Set.of("cluster"), false))
                         .toList();
-        Module longest = tests.getFirst().module();
-        Backlog backlog = new Backlog(tests, Map.of());
+        Host longest = Host.alone(tests.getFirst().module());
+        Backlog backlog = new Backlog(tests, Map.of(), Host::alone);
 
         assertThat(backlog.join()).contains(longest);
         assertThat(backlog.join().orElseThrow()).isNotEqualTo(longest);
@@ -37,14 +37,33 @@ final class BacklogTest {
         Backlog backlog =
                 new Backlog(
                         List.of(quick, known, cluster),
-                        Map.of("a.KnownTest", Duration.ofSeconds(2)));
+                        Map.of("a.KnownTest", Duration.ofSeconds(2)),
+                        Host::alone);
 
-        assertThat(backlog.join()).contains(two);
-        assertThat(backlog.next(two)).contains(cluster);
-        assertThat(backlog.join()).contains(one);
-        assertThat(backlog.next(one)).contains(known);
+        assertThat(backlog.join()).contains(Host.alone(two));
+        assertThat(backlog.next(Host.alone(two), Set.of())).contains(cluster);
+        assertThat(backlog.join()).contains(Host.alone(one));
+        assertThat(backlog.next(Host.alone(one), Set.of())).contains(known);
         assertThat(backlog.join()).as("a JVM costs more than what is left").isEmpty();
-        assertThat(backlog.next(two)).contains(quick);
-        assertThat(backlog.next(two)).isEmpty();
+        assertThat(backlog.next(Host.alone(two), Set.of())).contains(quick);
+        assertThat(backlog.next(Host.alone(two), Set.of())).isEmpty();
+    }
+
+    @Test
+    void aJvmStaysWithItsModuleAndHelpsWithOthersLast() {
+        Module one = new Module(Path.of("root"), "one");
+        Module two = new Module(Path.of("root"), "two");
+        TestClass longest = new TestClass(one, "LongestTest", Set.of("minutes"), false);
+        TestClass longer = new TestClass(one, "LongerTest", Set.of("cluster"), false);
+        TestClass shorter = new TestClass(two, "ShorterTest", Set.of("seconds"), false);
+        TestClass shortest = new TestClass(two, "ShortestTest", Set.of(), false);
+        Host host = new Host(one, List.of(two));
+        Backlog backlog =
+                new Backlog(List.of(shortest, shorter, longer, longest), Map.of(), _ -> host);
+
+        assertThat(backlog.next(host, Set.of())).contains(longest);
+        assertThat(backlog.next(host, Set.of())).contains(shorter);
+        assertThat(backlog.next(host, Set.of(two))).contains(shortest);
+        assertThat(backlog.next(host, Set.of(two))).contains(longer);
     }
 }

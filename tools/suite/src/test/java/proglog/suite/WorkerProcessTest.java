@@ -25,7 +25,7 @@ final class WorkerProcessTest {
 
     private static ClassResult run(Selection selection, boolean withSlow, Class<?> type)
             throws IOException {
-        try (WorkerProcess worker = WorkerProcess.start(HERE, selection, withSlow, 0)) {
+        try (WorkerProcess worker = WorkerProcess.start(Host.alone(HERE), selection, withSlow, 0)) {
             return worker.run(test(type));
         }
     }

@@ -26,6 +26,11 @@ public record TestSettings(Path root, Path module) {
                 .toList();
     }
 
+    /// The module, from the root, whose JVMs may also run this module's tests.
+    public Optional<String> host() {
+        return property("tests.host");
+    }
+
     /// From the module's pom.xml, or else from the root's.
     Optional<String> property(String name) {
         Pattern element = Pattern.compile(Pattern.quote("<" + name + ">") + "([^<]+)<");
