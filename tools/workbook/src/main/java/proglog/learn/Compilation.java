@@ -31,6 +31,8 @@ final class Compilation implements AutoCloseable {
 
     private Compilation(ClassPath classPath) throws IOException {
         files = compiler.getStandardFileManager(null, Locale.ENGLISH, StandardCharsets.UTF_8);
+        // Otherwise each compilation opens every jar again, to look for plugins.
+        files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath.entries());
     }
 

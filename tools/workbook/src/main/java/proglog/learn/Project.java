@@ -109,6 +109,9 @@ record Project(Workbook workbook, Path folder) {
 
     private List<Path> compile(ProjectCompiler compiler, Chapter chapter, ClassPath below) {
         ProjectFiles files = files();
+        if (compiler.hasCompiled(files, below)) {
+            return compiler.compile(files, below);
+        }
         try {
             return compiler.compile(files.named(answers().isAfter(chapter).negate()), below);
         } catch (StuckException first) {

@@ -46,22 +46,35 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
                                                 target.resolve("protoc")),
                         below);
         ProjectFiles java = files.named(name -> name.endsWith(".java"));
-        Path classes =
-                compiled(
-                        "classes-" + java.with(protos).with("", below.toString()).fingerprint(),
-                        () -> java,
-                        below.behind(List.of(generated)));
+        Path classes = compiled(name(files, below), () -> java, below.behind(List.of(generated)));
         return List.of(classes, generated);
+    }
+
+    /// Whether [#compile] would find its result ready.
+    boolean hasCompiled(ProjectFiles files, ClassPath below) {
+        return isCurrent(target.resolve(name(files, below)));
+    }
+
+    // The root is left out, so the classes stay valid if the repository is reached by another path.
+    private String name(ProjectFiles files, ClassPath below) {
+        return "classes-"
+                + files.named(name -> name.endsWith(".java"))
+                        .with(files.below(ProjectFiles.PROTO))
+                        .with("", below.toString().replace(library.root().toString(), ""))
+                        .fingerprint();
+    }
+
+    private boolean isCurrent(Path folder) {
+        Path done = folder.resolve(DONE);
+        return Files.exists(done) && Chapter.read(done).equals(library.stamp());
     }
 
     private Path compiled(String name, Supplier<ProjectFiles> sources, ClassPath classPath) {
         Path folder = target.resolve(name);
-        Path done = folder.resolve(DONE);
+        if (isCurrent(folder)) {
+            return folder;
+        }
         try {
-            String built = library.stamp();
-            if (Files.exists(done) && Files.readString(done).equals(built)) {
-                return folder;
-            }
             deleteOldClasses();
             ProjectFiles files = sources.get();
             Folders.emptied(folder);
@@ -73,7 +86,7 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
                             throw new StuckException("it does not compile: " + error.inOneLine());
                         });
             }
-            Files.writeString(done, built);
+            Files.writeString(folder.resolve(DONE), library.stamp());
             return folder;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -149,7 +149,11 @@ public final class Proof {
 
     private void expectRed(String name, Map<String, String> texts, Trial trial) {
         compile(name, texts, "-g")
-                .ifPresent(folder -> trials.add(trial.failingOn(folder).called(name)));
+                .ifPresent(folder ->
+                        trials.add(
+                                trial.failingOn(folder)
+                                        .with("-Dproglog.sim.unshrunk=true")
+                                        .called(name)));
     }
 
     private Optional<Path> compile(String name, Map<String, String> texts, String debug) {

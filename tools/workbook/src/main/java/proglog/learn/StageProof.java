@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,7 +19,6 @@ public final class StageProof {
     public static final String UNCHECKED = "not checked: ";
 
     private static final Duration PATIENCE = Duration.ofMinutes(30);
-    private static final int SAMPLE = 2; // trials: the starter, and the first mistake
 
     /// What a trial should end with: green, or a failure that has these words.
     private record Expected(Stage stage, Trial trial, Optional<String> words) {}
@@ -83,13 +83,7 @@ public final class StageProof {
         Path target = chapter.folder().resolve("target/stage-proof");
         try (ProjectCompiler compiler = ProjectCompiler.open(library, target)) {
             StageProof proof = new StageProof(course, compiler, chapter, isThorough);
-            for (Stage stage : some) {
-                int before = proof.expected.size();
-                proof.plan(stage);
-                while (!proof.isWhole(stage) && proof.expected.size() > before + SAMPLE) {
-                    proof.expected.removeLast();
-                }
-            }
+            some.forEach(proof::plan);
             proof.judge(false);
             proof.judge(true);
             return proof.problems.stream().distinct().toList();
@@ -120,8 +114,13 @@ public final class StageProof {
         Predicate<String> isOwn = answers.isWrittenIn(stage);
         ProjectFiles answer = answers.with(blank, stages.subList(0, place + 1));
         expectRed("the starter", answer.replacing(isOwn, blank.named(isOwn)), stage, "");
-        for (Mistake mistake : Mistake.of(library.root(), stage)) {
-            expectRed(mistake.name(), mistake.in(answer), stage, mistake.words());
+        List<Mistake> mistakes = Mistake.of(library.root(), stage);
+        for (Mistake mistake : mistakes) {
+            if (isWhole(stage) || mistake.equals(mistakes.getFirst())) {
+                expectRed(mistake.name(), mistake.in(answer), stage, mistake.words());
+            } else {
+                requireCompiles(mistake, answer, stage);
+            }
         }
         if (answers.ownFolder(stage).isPresent()) {
             planEarlier(answer, place);
@@ -130,7 +129,12 @@ public final class StageProof {
             ProjectFiles other = answers.flat(stage, folder);
             if (!other.texts().isEmpty()) {
                 ProjectFiles files = answer.replacing(isOwn, answers.completed(stage, other));
-                expectGreen("the other answer " + folder.getFileName(), files, stage);
+                expectIfWhole(
+                        stage,
+                        "the other answer " + folder.getFileName(),
+                        files,
+                        stage,
+                        Optional.empty());
             }
         }
         if (!stage.writes().isEmpty()) { // a reader's other files have only the starter's members
@@ -153,17 +157,18 @@ public final class StageProof {
         String name = "the answer of " + stage.id();
         stages.subList(0, place + 1).stream()
                 .filter(stage::sharesFilesWith)
-                .forEach(done -> expectGreen(name, answer, done));
+                .forEach(done -> expectIfWhole(stage, name, answer, done, Optional.empty()));
         stages.stream()
                 .skip(place + 1L)
                 .filter(stage::sharesFilesWith)
                 .findFirst()
                 .ifPresent(next ->
-                        expectRed(
+                        expectIfWhole(
+                                stage,
                                 name,
                                 answers.with(blank, stages.subList(0, stages.indexOf(next))),
                                 next,
-                                ""));
+                                Optional.of("")));
     }
 
     // Folders called `8` or `8-actors`; for stages with a package of their own, `8v` or
@@ -192,6 +197,28 @@ public final class StageProof {
     private void expect(String name, ProjectFiles files, Stage stage, Optional<String> words) {
         trial(name, files, stage)
                 .ifPresent(trial -> expected.add(new Expected(stage, trial, words)));
+    }
+
+    // Unless the proof of the stage `planned` is whole, the files only have to compile.
+    private void expectIfWhole(
+            Stage planned, String name, ProjectFiles files, Stage stage, Optional<String> words) {
+        trial(name, files, stage)
+                .filter(_ -> isWhole(planned))
+                .ifPresent(trial -> expected.add(new Expected(stage, trial, words)));
+    }
+
+    // Compiles only the files that the mistake changes.
+    private void requireCompiles(Mistake mistake, ProjectFiles answer, Stage stage) {
+        ProjectFiles wrong = mistake.in(answer);
+        ProjectFiles changed =
+                wrong.named(
+                        name -> !Objects.equals(wrong.texts().get(name), answer.texts().get(name)));
+        try {
+            trial("the answer", answer, stage)
+                    .ifPresent(right -> compiler.compile(changed, below.behind(right.variant())));
+        } catch (StuckException e) {
+            problems.add("%s: %s".formatted(mistake.name(), e.getMessage()));
+        }
     }
 
     // Nothing if the files do not compile.
