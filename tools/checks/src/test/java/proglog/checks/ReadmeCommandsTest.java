@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -34,11 +35,13 @@ final class ReadmeCommandsTest {
     private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
 
     private static final String PROJECT = "learner/my-proglog";
+    private static final Predicate<Step> EXAMPLE_CLUSTER =
+            step -> step.command().matches("examples/[a-z-]+/three\\s*");
 
     @TempDir private static Path shared;
 
     // The first `./learn` makes the one, the first `./proglog up` the other. The project has all
-    // model answers, and its first check compiles them.
+    // model answers, and a check of the last chapter compiles them.
     @BeforeAll
     static void makeWhatThePagesShare() throws IOException, InterruptedException {
         PageFolder.mirror(Repository.enclosing().root(), shared);
@@ -46,7 +49,7 @@ final class ReadmeCommandsTest {
                 new HashMap<>(PageFolder.environment(shared, FreePorts.firstOfARow()));
         environment.put("CI", "");
         String commands =
-                "(./learn new && ./learn solution all --take && ./learn check 1a) &"
+                "(./learn new && ./learn solution all --take && ./learn check 10b) &"
                         + " ./proglog up 1 && wait $!";
         try {
             Outcome outcome = Outcome.of(shared, environment, List.of("sh", "-c", commands));
@@ -60,9 +63,22 @@ final class ReadmeCommandsTest {
     @TestFactory
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> printsWhatTheReadmeSays(@TempDir Path scratch) throws IOException {
+        return pages(scratch, EXAMPLE_CLUSTER.negate());
+    }
+
+    @TestFactory
+    @Tag("slow") // quick: KvClusterTest, GraftClusterTest and OneValueClusterTest
+    Stream<DynamicTest> soDoTheExamplesOnThreeNodes(@TempDir Path scratch) throws IOException {
+        return pages(scratch, EXAMPLE_CLUSTER);
+    }
+
+    private static Stream<DynamicTest> pages(Path scratch, Predicate<Step> isRun)
+            throws IOException {
         Repository repository = Repository.enclosing();
         List<MarkdownFile> pages =
-                repository.readmes().stream().filter(page -> !Step.of(page).isEmpty()).toList();
+                repository.readmes().stream()
+                        .filter(page -> Step.of(page).stream().anyMatch(isRun))
+                        .toList();
         Iterator<Integer> ports = FreePorts.firstsOfRows(pages.size()).iterator();
         return pages.stream()
                 .map(page -> {
@@ -70,7 +86,9 @@ final class ReadmeCommandsTest {
                     String name = repository.name(page.path());
                     Path folder = scratch.resolve(name.replace('/', '_'));
                     return DynamicTest.dynamicTest(
-                            name, page.path().toUri(), () -> run(page, repository, folder, port));
+                            name,
+                            page.path().toUri(),
+                            () -> run(page, isRun, repository, folder, port));
                 });
     }
 
@@ -79,7 +97,7 @@ final class ReadmeCommandsTest {
         Path page = scratch.resolve("README.md");
         Files.writeString(page, "```console\n$ echo one; echo two\none\nthree\n```\n");
 
-        assertThat(difference(MarkdownFile.read(page), scratch, FreePorts.firstOfARow()))
+        assertThat(difference(MarkdownFile.read(page), _ -> true, scratch, FreePorts.firstOfARow()))
                 .isEqualTo(
                         """
                         README.md:2: $ echo one; echo two
@@ -113,10 +131,16 @@ final class ReadmeCommandsTest {
                 ```
                 """);
 
-        assertThat(difference(MarkdownFile.read(page), scratch, FreePorts.firstOfARow())).isEmpty();
+        assertThat(difference(MarkdownFile.read(page), _ -> true, scratch, FreePorts.firstOfARow()))
+                .isEmpty();
     }
 
-    private static void run(MarkdownFile page, Repository repository, Path folder, int firstPort)
+    private static void run(
+            MarkdownFile page,
+            Predicate<Step> isRun,
+            Repository repository,
+            Path folder,
+            int firstPort)
             throws IOException, InterruptedException {
         PageFolder.mirror(repository.root(), folder);
         Files.createDirectory(folder.resolve("target"));
@@ -124,7 +148,7 @@ final class ReadmeCommandsTest {
             Files.createSymbolicLink(folder.resolve(name), shared.resolve(name));
         }
         try {
-            String difference = difference(page, folder, firstPort);
+            String difference = difference(page, isRun, folder, firstPort);
             if (!difference.isEmpty()) {
                 fail(difference);
             }
@@ -133,13 +157,14 @@ final class ReadmeCommandsTest {
         }
     }
 
-    private static String difference(MarkdownFile page, Path folder, int firstPort)
+    private static String difference(
+            MarkdownFile page, Predicate<Step> isRun, Path folder, int firstPort)
             throws IOException {
         Map<String, Integer> ports = PageFolder.ports(firstPort);
         try (BashSession bash =
                 BashSession.start(folder, PageFolder.environment(folder, firstPort))) {
             boolean isSolved = false;
-            for (Step said : Step.of(page)) {
+            for (Step said : Step.of(page).stream().filter(isRun).toList()) {
                 if (!isSolved && said.command().contains("./learn run ")) {
                     PageFolder.copy(shared.resolve(PROJECT), folder.resolve(PROJECT));
                     isSolved = true;
