@@ -27,7 +27,9 @@ final class LocalCluster {
                         "PROGLOG_PORT",
                         String.valueOf(FreePorts.row(30).getFirst()),
                         "JDK_JAVA_OPTIONS",
-                        "-XX:TieredStopAtLevel=1", // the nodes end before C2 would pay
+                        // as in test.flags
+                        "-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m"
+                                + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
                         "NODE_PATH",
                         directory.resolve("node_modules").toString());
     }
