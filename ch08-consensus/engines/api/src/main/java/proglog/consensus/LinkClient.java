@@ -54,7 +54,7 @@ final class LinkClient implements AutoCloseable {
         SharedLink now = shared;
         if (now != null && now.isOpen()) {
             if (!now.has(group)) {
-                now.attach(group, interceptor.apply(receivers));
+                now.attachIfAbsent(group, interceptor.apply(receivers));
             }
         } else if (!isClosed
                 && System.nanoTime() - dueNanos >= 0
@@ -72,7 +72,7 @@ final class LinkClient implements AutoCloseable {
             SharedLink opened = new SharedLink(secure);
             shared = opened;
             if (group.equals(Groups.NONE)) { // another may be closed by now, and asks again if not
-                opened.attach(group, interceptor.apply(receivers));
+                opened.attachIfAbsent(group, interceptor.apply(receivers));
             }
             opened.read(_ -> {});
         } catch (IOException | RuntimeException failure) {

@@ -31,6 +31,12 @@ final class SharedLink {
         if (before != null && before.origin() != receivers) {
             before.link().close();
         }
+        attachIfAbsent(group, receivers);
+    }
+
+    /// Gives `group` a link, unless the group has one. Of two threads that ask at once, one wins.
+    void attachIfAbsent(String group, Function<PeerLink, PeerLink.Receiver> receivers) {
+
         attached.computeIfAbsent(
                 group,
                 _ -> {

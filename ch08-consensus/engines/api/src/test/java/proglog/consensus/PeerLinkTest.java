@@ -69,6 +69,12 @@ final class PeerLinkTest {
         public void closed(Exception reason) {
             end.complete(reason);
         }
+
+        void expect(List<PeerLink.Frame> sent) {
+            Background.until(() -> frames.size() == sent.size() || !link.isOpen());
+            assertThat(link.isOpen()).as("the link is open; %s", end.getNow(null)).isTrue();
+            assertThat(frames).isEqualTo(sent);
+        }
     }
 
     private final class Echo extends End {
@@ -117,8 +123,7 @@ final class PeerLinkTest {
             here.link.send(sent.getLast());
         }
 
-        Background.until(() -> here.frames.size() == sent.size());
-        assertThat(here.frames).isEqualTo(sent);
+        here.expect(sent);
     }
 
     @Test
@@ -135,8 +140,7 @@ final class PeerLinkTest {
         assertThat(here.frames).isEmpty();
         reading.complete(null);
 
-        Background.until(() -> here.frames.size() == sent.size());
-        assertThat(here.frames).isEqualTo(sent);
+        here.expect(sent);
     }
 
     @Test
@@ -149,8 +153,7 @@ final class PeerLinkTest {
         assertThat(writes).hasSize(1);
         writes.getFirst().run();
 
-        Background.until(() -> here.frames.size() == sent.size());
-        assertThat(here.frames).isEqualTo(sent);
+        here.expect(sent);
     }
 
     @Test
@@ -179,6 +182,37 @@ final class PeerLinkTest {
         End second = link(network);
         there.close();
         assertThat(second.end).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void askingForALinkWhileItOpensDoesNotCloseIt() throws IOException {
+        List<End> ends = new CopyOnWriteArrayList<>();
+        CompletableFuture<Void> connected = new CompletableFuture<>();
+        CompletableFuture<Void> askedAgain = new CompletableFuture<>();
+        LinkClient client =
+                closed(
+                        new LinkClient(
+                                "127.0.0.1:" + there.address().getPort(),
+                                closed(ours.peer()),
+                                "ours",
+                                receivers -> {
+                                    if (connected.complete(null)) { // on the link's thread
+                                        askedAgain.join();
+                                    }
+                                    return receivers.andThen(end -> {
+                                        ends.add((End) end);
+                                        return end;
+                                    });
+                                }));
+        client.open(Groups.NONE, End::new);
+        assertThat(connected).succeedsWithin(PATIENCE);
+
+        client.open(Groups.NONE, End::new);
+        askedAgain.complete(null);
+
+        ends.getFirst().link.send(frame(1));
+        ends.getFirst().expect(List.of(frame(1)));
+        assertThat(ends).hasSize(1);
     }
 
     @Test
