@@ -18,8 +18,10 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
@@ -42,9 +44,6 @@ import proglog.loadbalance.Proglog;
 final class KafkaFaultsTest {
 
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
-    private static final Object[] STATIC_MEMBER = {
-        "group.id", "billing", "group.instance.id", "pod-0", "enable.auto.commit", false
-    };
 
     @TempDir private Path folder;
 
@@ -55,8 +54,8 @@ final class KafkaFaultsTest {
             agents.startThree();
             try (Proglog root = agents.connect("root");
                     var producer = kafka.producer("root");
-                    var consumer = kafka.consumer("root", STATIC_MEMBER);
-                    var restarted = kafka.consumer("root", STATIC_MEMBER)) {
+                    var consumer = kafka.staticMember("billing");
+                    var restarted = kafka.staticMember("billing")) {
                 root.logs().create("orders");
                 consumer.subscribe(List.of("orders"));
                 producer.send(new ProducerRecord<>("orders", "0")).get();
@@ -64,41 +63,52 @@ final class KafkaFaultsTest {
                 consumer.commitSync();
                 ConsumerGroupMetadata before = consumer.groupMetadata();
 
-                int sent = 1;
-                for (String log : List.of("kafka:groups", "orders")) {
-                    String leader = TestLogs.awaitWhole(root, log, 3).getLeader();
-                    for (int i = 0; i < 500; i++) {
-                        var _ =
-                                producer.send(
-                                        new ProducerRecord<>("orders", String.valueOf(sent++)));
-                    }
-                    agents.stop(leader);
-                    assertThat(TestKafka.take(consumer, 500))
-                            .map(ConsumerRecord::value)
-                            .isEqualTo(
-                                    IntStream.range(sent - 500, sent)
-                                            .mapToObj(String::valueOf)
-                                            .toList());
-                    consumer.commitSync();
-                    agents.start(leader);
-                }
+                String coordinator = TestLogs.awaitWhole(root, "kafka:groups", 3).getLeader();
+                List<String> sent = send(producer, 1, 500);
+                agents.stop(coordinator);
+                assertReadsAndCommits(consumer, sent);
                 assertThat(consumer.groupMetadata()).isEqualTo(before);
-                assertThat(consumer.committed(Set.of(FIRST)).values())
-                        .map(OffsetAndMetadata::offset)
-                        .containsExactly(1001L);
 
+                // The first coordinator is still down. If it took the groups back between JoinGroup
+                // and SyncGroup, the member would join once more, which is a rebalance.
                 restarted.subscribe(List.of("orders"));
-                producer.send(new ProducerRecord<>("orders", "last")).get();
-                assertThat(TestKafka.take(restarted, 1))
-                        .map(ConsumerRecord::value)
-                        .containsExactly("last");
-                assertThat(restarted.groupMetadata().generationId())
-                        .isEqualTo(before.generationId());
+                assertReadsAndCommits(restarted, send(producer, 501, 501));
                 assertThatThrownBy(consumer::commitSync)
                         .isInstanceOf(FencedInstanceIdException.class);
+                agents.start(coordinator);
+
+                TestLogs.awaitWhole(root, "kafka:groups", 3);
+                String leader = TestLogs.awaitWhole(root, "orders", 3).getLeader();
+                sent = send(producer, 502, 1000);
+                agents.stop(leader);
+                assertReadsAndCommits(restarted, sent);
+                agents.start(leader);
+
+                assertThat(restarted.groupMetadata().generationId())
+                        .isEqualTo(before.generationId());
+                assertThat(restarted.committed(Set.of(FIRST)).values())
+                        .map(OffsetAndMetadata::offset)
+                        .containsExactly(1001L);
                 assertElectsThePreferredLeader(kafka);
             }
         }
+    }
+
+    // Does not wait for the acknowledgements.
+    private static List<String> send(Producer<String, String> producer, int first, int last) {
+        List<String> values = IntStream.rangeClosed(first, last).mapToObj(String::valueOf).toList();
+        for (String value : values) {
+            var _ = producer.send(new ProducerRecord<>("orders", value));
+        }
+        return values;
+    }
+
+    private static void assertReadsAndCommits(
+            KafkaConsumer<String, String> consumer, List<String> values) {
+        assertThat(TestKafka.take(consumer, values.size()))
+                .map(ConsumerRecord::value)
+                .isEqualTo(values);
+        consumer.commitSync();
     }
 
     // The election fails until the restarted replica is in sync.

@@ -582,11 +582,8 @@ final class KafkaPortTest {
     @Test
     void aStaticMemberReplacesItsFormerIncarnationWithoutARebalance() throws Exception {
         fill(1, 1);
-        Object[] settings = {
-            "group.id", "fixed", "group.instance.id", "pod-0", "enable.auto.commit", false
-        };
-        try (var former = kafka.consumer("root", settings);
-                var restarted = kafka.consumer("root", settings)) {
+        try (var former = kafka.staticMember("fixed");
+                var restarted = kafka.staticMember("fixed")) {
             for (var consumer : List.of(former, restarted)) {
                 consumer.subscribe(List.of("orders"));
                 assertThat(TestKafka.take(consumer, 1)).hasSize(1);

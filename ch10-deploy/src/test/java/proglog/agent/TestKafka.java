@@ -68,6 +68,23 @@ final class TestKafka {
                 settings(user, more), new StringSerializer(), new StringSerializer());
     }
 
+    /// A static member of `group` that sends no heartbeat within a test. If a heartbeat were fenced
+    /// first, the client would forget its id, and its next commit would never reach the node.
+    KafkaConsumer<String, String> staticMember(String group) throws IOException {
+        return consumer(
+                "root",
+                "group.id",
+                group,
+                "group.instance.id",
+                "pod-0",
+                "enable.auto.commit",
+                false,
+                "heartbeat.interval.ms",
+                200_000,
+                "session.timeout.ms",
+                600_000);
+    }
+
     /// One that begins at the first record.
     KafkaConsumer<String, String> consumer(String user, Object... more) throws IOException {
         Map<String, Object> all = settings(user, more);
