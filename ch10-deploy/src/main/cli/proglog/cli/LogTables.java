@@ -22,7 +22,7 @@ final class LogTables {
 
     /// A row for each log.
     static Table list(List<LogInfo> logs) {
-        Table table = new Table("log", "offsets", "size", "leader", "copies");
+        Table table = new Table("log", "offsets", "size", "leader", "replicas");
         for (LogInfo log : logs) {
             table.add(
                     List.of(
