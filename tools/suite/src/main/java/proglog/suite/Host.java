@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import proglog.learn.ClassPath;
 
 /// Modules whose tests share JVMs. Immutable.
@@ -25,12 +26,10 @@ record Host(Module module, List<Module> guests) {
     /// host may not be built.
     static Function<Module, Host> among(List<Module> modules) {
         Map<Module, Host> hosts = new HashMap<>();
+        Map<Optional<String>, List<Module>> byHost =
+                modules.stream().collect(Collectors.groupingBy(guest -> guest.settings().host()));
         for (Module module : modules) {
-            List<Module> guests =
-                    modules.stream()
-                            .filter(guest ->
-                                    guest.settings().host().equals(Optional.of(module.path())))
-                            .toList();
+            List<Module> guests = byHost.getOrDefault(Optional.of(module.path()), List.of());
             Host host = new Host(module, guests);
             hosts.putIfAbsent(module, host);
             guests.forEach(guest -> hosts.put(guest, host));
