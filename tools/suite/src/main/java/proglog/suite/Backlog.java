@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// The classes that are still to be run, the longest of a host first. For many threads.
 final class Backlog {
 
-    private static final Duration START = Duration.ofSeconds(30); // what another JVM costs
+    private static final Duration START = Duration.ofSeconds(20); // what another JVM costs
 
     private final Map<Host, Deque<TestClass>> waiting = new HashMap<>();
     private final Map<Host, Integer> workers = new HashMap<>();
@@ -44,31 +44,26 @@ final class Backlog {
         if (test.tags().contains("cluster") || test.tags().contains(TestClass.EXTERNAL)) {
             return Duration.ofSeconds(15);
         }
-        return test.tags().contains("seconds") ? Duration.ofSeconds(4) : Duration.ofMillis(300);
+        return Duration.ofSeconds(test.tags().contains("seconds") ? 4 : 1);
     }
 
-    /// The host that another JVM helps most, if any.
+    /// The host that another JVM helps most, if any. Each JVM loads and compiles the same classes
+    /// again, so a host gets a second JVM only after all hosts have begun.
     synchronized Optional<Host> join() {
         Optional<Host> chosen =
                 waiting.keySet().stream()
                         .filter(host -> !waiting(host).isEmpty())
-                        .filter(host -> workers(host) == 0 || needsHelp(host))
+                        .filter(host -> workers(host) == 0 || share(host).compareTo(START) > 0)
                         .max(
-                                Comparator.comparing(
-                                        host -> left(host).dividedBy(workers(host) + 1L)));
+                                Comparator.comparing((Host host) -> workers(host) == 0)
+                                        .thenComparing(this::share));
         chosen.ifPresent(host -> workers.merge(host, 1, Integer::sum));
         return chosen;
     }
 
-    // Each JVM loads and compiles the same classes again. So a host gets another one only if it
-    // would otherwise end last.
-    private boolean needsHelp(Host host) {
-        Duration all =
-                waiting.keySet().stream().map(this::left).reduce(Duration.ZERO, Duration::plus);
-        Duration share =
-                all.dividedBy(workers.values().stream().mapToLong(count -> count).sum() + 1);
-        return left(host).compareTo(START) > 0
-                && left(host).dividedBy(workers(host)).compareTo(share) > 0;
+    // The work that one more JVM would get.
+    private Duration share(Host host) {
+        return left(host).dividedBy(workers(host) + 1L);
     }
 
     /// Takes a class for a JVM of `host` that has run classes of the modules `warm`. It is the

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 final class BacklogTest {
 
     @Test
-    void aModuleGetsASecondJvmOnlyIfItWouldEndLast() {
+    void aHostGetsASecondJvmOnlyAfterAllHostsHaveBegun() {
         List<TestClass> tests =
-                Stream.of("a", "a", "a", "b", "c", "d", "e")
+                Stream.of("a", "a", "a", "b")
                         .map(name -> new Module(Path.of("root"), name))
                         .map(module -> new TestClass(module, "ATest", Set.of("cluster"), false))
                         .toList();
@@ -24,7 +24,8 @@ final class BacklogTest {
 
         assertThat(backlog.join()).contains(longest);
         assertThat(backlog.join().orElseThrow()).isNotEqualTo(longest);
-        assertThat(backlog.join()).as("it has over a third of the work").contains(longest);
+        assertThat(backlog.join()).contains(longest);
+        assertThat(backlog.join()).as("a third JVM would not pay").isEmpty();
     }
 
     @Test
