@@ -90,12 +90,12 @@ final class RecoverTest {
 
     @Test
     void rejectsInvalidDirectories() throws IOException {
+        agents.settings("y").put(Setting.BOOTSTRAP, "true"); // first, so it waits for no seed
         Path missing = folder.resolve("missing");
         agents.settings("x").put(Setting.DATA_DIR, missing.toString());
         assertThatThrownBy(() -> new Restore(agents.config("x")).recover())
                 .hasMessage("%s holds no node's data", missing);
 
-        agents.settings("y").put(Setting.BOOTSTRAP, "true");
         Agent running = agents.start("y");
         agents.append(running, "one");
         assertThatThrownBy(() -> new Restore(agents.config("y")).recover())
