@@ -33,9 +33,10 @@ record Stage(
 
     private static final String SECOND_ROAD = "from-scratch/README.md";
 
+    // It begins with a literal, so Java skips through a lesson instead of trying each character.
     private static final Pattern HEADING =
             Pattern.compile(
-                    "(?m)^#+ (Stage (\\d{1,2}[a-z]): (.*?)"
+                    "(?m)# Stage (?<=^#{1,6} Stage )((\\d{1,2}[a-z]): (.*?)"
                             + "(?: \\((optional|needs [^)]+)\\))?) *$"
                             + "(?:\\s*<!-- writes: (.+?) -->)?");
 
@@ -67,7 +68,7 @@ record Stage(
         return new Stage(
                 chapter,
                 heading.group(2),
-                new Section(heading.group(3), page, heading.group(1)),
+                new Section(heading.group(3), page, "Stage " + heading.group(1)),
                 TaskId.parse(heading.group(2)),
                 heading.group(4) == null ? "" : heading.group(4),
                 heading.group(5) == null ? List.of() : List.of(heading.group(5).split(" +")));
