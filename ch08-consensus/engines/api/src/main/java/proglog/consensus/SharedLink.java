@@ -36,7 +36,6 @@ final class SharedLink {
 
     /// Gives `group` a link, unless the group has one. Of two threads that ask at once, one wins.
     void attachIfAbsent(String group, Function<PeerLink, PeerLink.Receiver> receivers) {
-
         attached.computeIfAbsent(
                 group,
                 _ -> {
