@@ -126,8 +126,10 @@ final class StagedLog {
     }
 
     /// Replaces this node's log with the staged log, if the staged log ends at `index` and this
-    /// node's log does not have that entry. Returns whether it did. The staged log is gone
-    /// afterwards.
+    /// node's log does not have that entry. Returns whether it did.
+    ///
+    /// JRaft may have queued a call for an earlier snapshot, so a lower `index` leaves a staged log
+    /// that is still needed. Otherwise the staged log is gone afterwards.
     boolean install(long index) throws IOException {
         staging.lock();
         try {
@@ -135,8 +137,12 @@ final class StagedLog {
                 return false;
             }
             Ready wanted = ready.get();
+            boolean isNeeded = log.term(wanted.index()) != wanted.term();
+            if (isNeeded && index < wanted.index()) {
+                return false;
+            }
             ready = Optional.empty();
-            if (wanted.index() != index || log.term(index) == wanted.term()) {
+            if (!isNeeded || index != wanted.index()) {
                 files.discardStaged();
                 return false;
             }

@@ -87,6 +87,22 @@ final class SnapshotFilesTest {
     }
 
     @Test
+    void outlastsTheReleaseOfEntriesThatAnEarlierSnapshotCovers() throws IOException {
+        try (RaftLog leader = leader();
+                RaftLog log = Logs.open(root.resolve("behind"))) {
+            Logs.append(log, 3, 50);
+            SegmentedLogStorage storage = new SegmentedLogStorage(log);
+            load(log, save(leader, 444), 444);
+
+            assertThat(storage.truncatePrefix(41)).isTrue(); // was still queued
+            assertHolds(log, 50);
+            assertThat(storage.truncatePrefix(445)).isTrue();
+
+            assertHolds(log, 444);
+        }
+    }
+
+    @Test
     void replacesConflictingEntries() throws IOException {
         try (RaftLog leader = leader();
                 RaftLog log = Logs.open(root.resolve("other"))) {
