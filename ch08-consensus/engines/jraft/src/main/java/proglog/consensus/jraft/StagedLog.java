@@ -30,7 +30,7 @@ final class StagedLog {
     private final LogFiles files;
     private final RaftLog log;
     private final ReentrantLock staging = new ReentrantLock();
-    private Optional<Ready> ready = Optional.empty(); // guarded by staging
+    private volatile Optional<Ready> ready = Optional.empty(); // written under staging
 
     StagedLog(LogFiles files, RaftLog log) {
         this.files = files;
@@ -125,6 +125,12 @@ final class StagedLog {
         return EntryHeader.decode(record.offset(), record.value());
     }
 
+    /// Whether a staged log has yet to replace this node's log. Meanwhile no other log may be
+    /// staged: the writes in JRaft's queue continue this one.
+    boolean isPending() {
+        return ready.filter(staged -> log.term(staged.index()) != staged.term()).isPresent();
+    }
+
     /// Replaces this node's log with the staged log, if the staged log ends at `index` and this
     /// node's log does not have that entry. Returns whether it did.
     ///
@@ -137,7 +143,7 @@ final class StagedLog {
                 return false;
             }
             Ready wanted = ready.get();
-            boolean isNeeded = log.term(wanted.index()) != wanted.term();
+            boolean isNeeded = isPending();
             if (isNeeded && index < wanted.index()) {
                 return false;
             }

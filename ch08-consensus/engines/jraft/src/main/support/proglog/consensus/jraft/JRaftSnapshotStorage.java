@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
     private final Endpoint address;
     private final SnapshotLinks links;
     private final Check check;
+    private final BooleanSupplier isInstalling;
     private volatile boolean isInPlace; // whether the last written snapshot was renamed
 
     /// Fails if the received snapshot in `folder`, with the files `names`, must not be installed.
@@ -43,14 +45,21 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
         void run(Path folder, Set<String> names) throws IOException;
     }
 
+    /// @param isInstalling whether the log of the last received snapshot still waits for the disk
     JRaftSnapshotStorage(
-            Path folder, RaftOptions options, Endpoint address, SnapshotLinks links, Check check) {
+            Path folder,
+            RaftOptions options,
+            Endpoint address,
+            SnapshotLinks links,
+            Check check,
+            BooleanSupplier isInstalling) {
         super(folder.toString(), null, options);
         this.temporary = folder.resolve("temp").toString(); // JRaft's name for it
         this.options = options;
         this.address = address;
         this.links = links;
         this.check = check;
+        this.isInstalling = isInstalling;
     }
 
     /// Always returns a writer. If the directory cannot be emptied, the writer has the error.
@@ -96,6 +105,9 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
 
     @Override
     public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions settings) {
+        if (!mayReceive()) {
+            return null; // the leader retries
+        }
         LocalSnapshotCopier copier = new Copier();
         copier.setStorage(this);
         if (!copier.init(uri, settings)) {
@@ -103,6 +115,15 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
         }
         copier.start();
         return copier;
+    }
+
+    private boolean mayReceive() {
+        try {
+            return !isInstalling.getAsBoolean();
+        } catch (
+                CommitLogException _) { // after an exception, JRaft would receive no snapshot again
+            return false;
+        }
     }
 
     /// Writes a snapshot, which replaces the last one at the first call of `close`. Later calls by

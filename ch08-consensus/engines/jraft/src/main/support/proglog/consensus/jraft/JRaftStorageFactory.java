@@ -43,7 +43,8 @@ final class JRaftStorageFactory extends DefaultJRaftServiceFactory {
                 options.getRaftOptions(),
                 address,
                 links,
-                conflicts::checkSnapshot);
+                conflicts::checkSnapshot,
+                log.staged()::isPending);
     }
 
     @Override

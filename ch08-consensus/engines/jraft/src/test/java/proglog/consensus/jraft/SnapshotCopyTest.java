@@ -139,7 +139,12 @@ final class SnapshotCopyTest {
         Path folder = Files.createDirectory(root.resolve("other"));
         var storage =
                 new JRaftSnapshotStorage(
-                        folder, new RaftOptions(), new Endpoint(), links, SnapshotCheck::of);
+                        folder,
+                        new RaftOptions(),
+                        new Endpoint(),
+                        links,
+                        SnapshotCheck::of,
+                        () -> false);
 
         receive(storage, flipped(copy(), first, 500));
         assertThat(folder).isEmptyDirectory();
