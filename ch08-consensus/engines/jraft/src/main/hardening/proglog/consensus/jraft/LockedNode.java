@@ -5,18 +5,26 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// JRaft's node, with bounded waits for its lock. Thread-safe.
+/// JRaft's node, with bounded waits for its lock, and with the rules of [AppliedPrefix].
+/// Thread-safe.
 ///
 /// JRaft holds that lock while it stores a vote, and so for as long as the disk hangs.
 final class LockedNode extends NodeImpl {
@@ -29,9 +37,19 @@ final class LockedNode extends NodeImpl {
     private volatile Configuration voters = new Configuration(); // any thread may replace it
 
     private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
+    private volatile AppliedPrefix applied = AppliedPrefix.NONE; // set once, by init
 
     LockedNode(String group, PeerId self) {
         super(group, self);
+    }
+
+    @Override
+    public boolean init(NodeOptions options) {
+        boolean hasStarted = super.init(options);
+        if (hasStarted) {
+            applied = AppliedPrefix.of(this);
+        }
+        return hasStarted;
     }
 
     /// The voters; as they were last seen, if the lock is not free.
@@ -82,6 +100,23 @@ final class LockedNode extends NodeImpl {
             ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
         ScopedValue.where(CONFIRMING_READ, true)
                 .run(() -> super.handleReadIndexRequest(request, done));
+    }
+
+    @Override
+    public @Nullable Message handleAppendEntriesRequest(
+            AppendEntriesRequest request, RpcRequestClosure done) {
+        return super.handleAppendEntriesRequest(applied.removeFrom(request), done);
+    }
+
+    @Override
+    public @Nullable Message handleInstallSnapshot(
+            InstallSnapshotRequest offer, RpcRequestClosure done) {
+        return applied.exceeds(offer)
+                ? InstallSnapshotResponse.newBuilder()
+                        .setTerm(offer.getTerm())
+                        .setSuccess(true)
+                        .build()
+                : super.handleInstallSnapshot(offer, done);
     }
 
     /// Whether a reader waits for the heartbeats that this thread sends.
