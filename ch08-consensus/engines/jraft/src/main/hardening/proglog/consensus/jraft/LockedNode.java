@@ -52,6 +52,11 @@ final class LockedNode extends NodeImpl {
         return hasStarted;
     }
 
+    /// The index of the last entry that JRaft counts as applied. It does not need the lock.
+    long appliedIndex() {
+        return applied.lastIndex().getAsLong();
+    }
+
     /// The voters; as they were last seen, if the lock is not free.
     Configuration voters() {
         read(this::getCurrentConf).ifPresent(seen -> voters = seen);

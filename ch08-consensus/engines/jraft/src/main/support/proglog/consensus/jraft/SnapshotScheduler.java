@@ -166,8 +166,18 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
                         .future(
                                 TIMEOUT_NANOS,
                                 () -> new LogUnavailableException("no snapshot within minutes"));
-        ask(result, Deadline.after(PATIENCE), FIRST_PAUSE_MILLIS);
+        askOnceApplied(result, log.committed().appliedIndex());
         return result;
+    }
+
+    // JRaft counts an entry as applied only after the entry's whole batch. Until then it may find
+    // nothing new, and report success without a snapshot.
+    private void askOnceApplied(CompletableFuture<Void> result, long index) {
+        if (raft.node().appliedIndex() >= index || raft.isOver()) {
+            ask(result, Deadline.after(PATIENCE), FIRST_PAUSE_MILLIS);
+        } else if (!result.isDone()) {
+            later(FIRST_PAUSE_MILLIS, () -> askOnceApplied(result, index));
+        }
     }
 
     private void ask(CompletableFuture<Void> result, Deadline deadline, long pauseMillis) {

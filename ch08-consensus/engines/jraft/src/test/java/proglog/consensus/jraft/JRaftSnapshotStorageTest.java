@@ -14,6 +14,20 @@ import proglog.consensus.TestNode;
 final class JRaftSnapshotStorageTest {
 
     @Test
+    void aSnapshotContainsTheCommandThatWasJustAcknowledged(@TempDir Path folder) {
+        try (TestCluster cluster = TestCluster.of(folder, JRaftConsensus::engine, "a")) {
+            TestNode a = cluster.leader();
+            for (int i = 0; i < 5; i++) {
+                long before = a.consensus().stats().snapshotIndex();
+
+                TestNode.get(a.propose("text " + i).thenCompose(_ -> a.consensus().snapshot()));
+
+                assertThat(a.consensus().stats().snapshotIndex()).isGreaterThan(before);
+            }
+        }
+    }
+
+    @Test
     void anObstructedSnapshotIsTriedAgain(@TempDir Path folder) throws IOException {
         try (TestCluster cluster = TestCluster.of(folder, JRaftConsensus::engine, "a")) {
             cluster.append("one");
