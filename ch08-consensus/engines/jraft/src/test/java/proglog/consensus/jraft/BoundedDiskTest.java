@@ -140,9 +140,11 @@ final class BoundedDiskTest {
         mount("c");
         cluster.found("a", "b", "c");
         cluster.transferLeadership(cluster.node("a"));
+        append(1);
+        cluster.agreeOn("text 0"); // c has stored its vote, and has reserved a block for the next
         fill("c");
 
-        append(100);
+        append(99);
 
         Background.until(() -> storedBytes("a") < 2 * MIB && storedBytes("b") < 2 * MIB);
         Files.delete(cluster.directory("c").resolve("filling"));
