@@ -233,11 +233,32 @@ public final class TestCluster implements AutoCloseable {
 
     /// Waits until all running nodes have applied the same texts, the last of them `text`.
     public List<String> agreeOn(String text) {
-        Background.until(() ->
-                running.values().stream().map(node -> node.machine().applied()).distinct().count()
-                                == 1
-                        && leader().machine().applied().getLast().equals(text));
+        try {
+            Background.until(() ->
+                    running.values().stream()
+                                            .map(node -> node.machine().applied())
+                                            .distinct()
+                                            .count()
+                                    == 1
+                            && leader().machine().applied().getLast().equals(text));
+        } catch (AssertionError late) {
+            throw new AssertionError(
+                    "no agreement on '%s': %s"
+                            .formatted(
+                                    text,
+                                    running.values().stream().map(TestCluster::describe).toList()),
+                    late);
+        }
         return leader().machine().applied();
+    }
+
+    private static String describe(TestNode node) {
+        return "%s has applied %s texts in term %s (%s)"
+                .formatted(
+                        node.node().name(),
+                        node.machine().applied().size(),
+                        term(node),
+                        node.consensus().failure().getNow("in service"));
     }
 
     @Override
