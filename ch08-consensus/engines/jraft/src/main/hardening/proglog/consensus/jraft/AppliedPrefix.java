@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /// The entries that a follower has applied. They are committed, so every later leader has the same
-/// entries, and the follower can acknowledge them without a comparison. [Conflicts] looks for a
-/// leader that breaks this rule. Thread-safe.
+/// entries, and the follower can acknowledge them without a comparison. A leader from an old copy
+/// of its disk breaks this rule: see [Conflicts]. Where retention has deleted the entries, only a
+/// later term shows such a leader. Thread-safe.
 ///
 /// A leader that has missed the follower's responses sends such entries again, or a snapshot of
 /// them. JRaft rejects that snapshot as stale, and rejects the entries if the follower has released
@@ -35,7 +36,15 @@ record AppliedPrefix(LongSupplier lastIndex, LongUnaryOperator terms) {
 
     /// Whether the follower has applied more than `offer` contains.
     boolean exceeds(InstallSnapshotRequest offer) {
-        return offer.getMeta().getLastIncludedIndex() < lastIndex.getAsLong();
+        long last = lastIndex.getAsLong();
+        return offer.getMeta().getLastIncludedIndex() < last
+                && mayPrecede(offer.getMeta().getLastIncludedTerm(), last);
+    }
+
+    // Terms never go back. Only a leader that lacks committed entries has a later term before
+    // `last`.
+    private boolean mayPrecede(long term, long last) {
+        return term <= terms.applyAsLong(last);
     }
 
     /// Returns `request` without the applied entries, if they follow an entry whose term is
@@ -48,14 +57,19 @@ record AppliedPrefix(LongSupplier lastIndex, LongUnaryOperator terms) {
             return request;
         }
         List<EntryMeta> entries = request.getEntriesList();
+        List<EntryMeta> applied = entries.stream().limit(last - previous).toList();
+        long term = applied.isEmpty() ? request.getPrevLogTerm() : applied.getLast().getTerm();
+        if (!mayPrecede(term, last)) {
+            return request;
+        }
         AppendEntriesRequest.Builder rest = request.toBuilder().clearEntries();
-        if (previous + entries.size() <= last) { // index 0 matches every log, and commits nothing
+        if (applied.size() == entries.size()) { // index 0 matches every log, and commits nothing
             return rest.setPrevLogIndex(0).setPrevLogTerm(0).setData(ByteString.EMPTY).build();
         }
-        List<EntryMeta> applied = entries.subList(0, (int) (last - previous));
+
         int bytes = Math.toIntExact(applied.stream().mapToLong(EntryMeta::getDataLen).sum());
         return rest.setPrevLogIndex(last)
-                .setPrevLogTerm(applied.getLast().getTerm())
+                .setPrevLogTerm(term)
                 .addAllEntries(entries.subList(applied.size(), entries.size()))
                 .setData(request.getData().substring(bytes))
                 .build();

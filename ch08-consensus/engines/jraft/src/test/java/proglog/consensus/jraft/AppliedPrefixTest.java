@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -34,9 +36,30 @@ final class AppliedPrefixTest {
         assertThat(released(3).removeFrom(request)).isSameAs(request);
     }
 
+    @Test
+    void acknowledgesNoEntryOfALaterTermThanTheLastAppliedEntry() {
+        AppliedPrefix applied = new AppliedPrefix(() -> 9, at -> at == 9 ? 40 : 0);
+
+        assertThat(applied.removeFrom(after(4))).isEqualTo(after(0));
+        assertThat(applied.removeFrom(after(4, "five"))).isEqualTo(after(4, "five"));
+        assertThat(applied.removeFrom(after(5))).isEqualTo(after(5));
+    }
+
+    @Test
+    void exceedsOnlyASnapshotOfEarlierEntries() {
+        assertThat(released(6).exceeds(offer(5, 60))).isTrue();
+        assertThat(released(6).exceeds(offer(5, 61))).isFalse();
+        assertThat(released(6).exceeds(offer(6, 60))).isFalse();
+    }
+
+    private static InstallSnapshotRequest offer(long index, long term) {
+        var meta = SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(term);
+        return InstallSnapshotRequest.newBuilder().setMeta(meta).buildPartial();
+    }
+
     /// Of a follower that has applied and released the entries up to `index`.
     private static AppliedPrefix released(long index) {
-        return new AppliedPrefix(() -> index, _ -> 0);
+        return new AppliedPrefix(() -> index, at -> at == index ? 10 * index : 0);
     }
 
     /// The term of each entry is ten times its index.
