@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,13 +32,19 @@ final class StalledFollowerTest {
     private final TestCluster cluster;
     private final TestNode follower;
     private final List<TestNode> others; // either of them may lead at any time
+    private final long term;
 
     StalledFollowerTest(@TempDir Path folder) {
         cluster = TestCluster.of(folder, JRaftConsensus::engine, "a", "b", "c");
-        cluster.append("stored");
-        cluster.agreeOn("stored");
+        term = cluster.leadership().term();
         follower = cluster.follower();
         others = cluster.nodes().stream().filter(node -> !node.equals(follower)).toList();
+    }
+
+    @BeforeEach
+    void stall() {
+        cluster.append("stored");
+        cluster.agreeOn("stored");
         writes().limitBy(_ -> Optional.of("the disk is full"));
         cluster.append("stalls");
         Background.until(() -> writes().obstacle().isPresent());
@@ -50,7 +58,7 @@ final class StalledFollowerTest {
     @Test
     void aSecondSnapshotWaitsUntilTheLogOfTheFirstIsInstalled() {
         appendToSnapshotsOnly("first");
-        Background.until(() -> hasApplied(follower, "first"));
+        untilOrElection(() -> hasApplied(follower, "first"));
         appendToSnapshotsOnly("second");
         awaitRetriedOffersOr("second");
 
@@ -80,10 +88,10 @@ final class StalledFollowerTest {
 
         CompletableFuture<Void> partition = cutOffFollower();
         resumeWrites();
-        Background.until(() -> hasApplied(follower, "one"));
+        untilOrElection(() -> hasApplied(follower, "one"));
         Files.delete(inTheWay);
         if (hasReleased) {
-            snapshot(follower, "one");
+            snapshot(follower, "stored");
             release(follower);
         }
         cluster.append("last");
@@ -124,7 +132,12 @@ final class StalledFollowerTest {
     /// Waits until the leader has offered its snapshot again and again, or the follower has `text`.
     private void awaitRetriedOffersOr(String text) {
         long before = offers();
-        Background.until(() -> offers() > before + 2 || hasApplied(follower, text));
+        untilOrElection(() -> offers() > before + 2 || hasApplied(follower, text));
+    }
+
+    // A new leader takes other steps than those that a test arranges. The outcome must be the same.
+    private void untilOrElection(BooleanSupplier step) {
+        Background.until(() -> step.getAsBoolean() || cluster.leadership().term() > term);
     }
 
     private long offers() {
