@@ -128,7 +128,24 @@ final class StagedLog {
     /// Whether a staged log has yet to replace this node's log. Meanwhile no other log may be
     /// staged: the writes in JRaft's queue continue this one.
     boolean isPending() {
-        return ready.filter(staged -> log.term(staged.index()) != staged.term()).isPresent();
+        return ready.filter(staged -> log.term(staged.index()) != staged.term())
+                .filter(staged -> staged.index() >= log.firstIndex()) // else retention deleted it
+                .isPresent();
+    }
+
+    /// Deletes a staged log that this node's log has caught up with, to free its disk space. JRaft
+    /// may not truncate the log before the next snapshot. It does not wait for a staging.
+    void discardIfObsolete() throws IOException {
+        if (staging.tryLock()) {
+            try {
+                if (ready.isPresent() && !isPending()) {
+                    files.discardStaged();
+                    ready = Optional.empty();
+                }
+            } finally {
+                staging.unlock();
+            }
+        }
     }
 
     /// Replaces this node's log with the staged log, if the staged log ends at `index` and this

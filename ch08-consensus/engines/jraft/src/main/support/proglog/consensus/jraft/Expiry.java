@@ -151,6 +151,7 @@ final class Expiry {
     /// Returns the index up to which segments were left because Raft needs them, or 0.
     private long deleteOld() throws IOException {
         log.expire();
+        log.staged().discardIfObsolete();
         room.adjust();
         long waiting = log.retention().backlog().index();
         if (waiting != 0) {

@@ -117,11 +117,11 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
         return copier;
     }
 
+    // If startToCopyFrom threw an exception, JRaft would never receive a snapshot again.
     private boolean mayReceive() {
         try {
             return !isInstalling.getAsBoolean();
-        } catch (
-                CommitLogException _) { // after an exception, JRaft would receive no snapshot again
+        } catch (CommitLogException _) {
             return false;
         }
     }

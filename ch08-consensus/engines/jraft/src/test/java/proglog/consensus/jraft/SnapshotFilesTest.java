@@ -149,6 +149,39 @@ final class SnapshotFilesTest {
     }
 
     @Test
+    void keepsALogThatHasCaughtUpAndDeletedTheSnapshotsLastEntry() throws IOException {
+        var limited = new RaftLogSettings(2_000, 5_000, Logs.SMALL.retainAge());
+        try (RaftLog leader = leader();
+                RaftLog log = Logs.open(root.resolve("late"), limited)) {
+            load(log, save(leader, 10), 10);
+            for (int i = 0; i < 10; i++) {
+                Logs.append(log, 3, 30);
+            }
+            log.expireBefore(200);
+            assertThat(log.firstIndex()).isGreaterThan(10);
+
+            assertThat(new SegmentedLogStorage(log).truncatePrefix(11)).isTrue();
+
+            assertThat(log.nextIndex()).isEqualTo(301);
+        }
+    }
+
+    @Test
+    void freesTheSpaceOfItsLogOnlyWhenTheNodesLogHasCaughtUp() throws IOException {
+        try (RaftLog leader = leader();
+                RaftLog log = Logs.open(root.resolve("late"))) {
+            load(log, save(leader, 10), 10);
+
+            log.staged().discardIfObsolete();
+            assertThat(root.resolve("late/log.new")).exists();
+
+            Logs.append(log, 3, 10);
+            log.staged().discardIfObsolete();
+            assertThat(root.resolve("late/log.new")).doesNotExist();
+        }
+    }
+
+    @Test
     void waitsForTheEntryToBeOnTheDisk() {
         try (RaftLog leader = leader()) {
             assertThatThrownBy(() ->
