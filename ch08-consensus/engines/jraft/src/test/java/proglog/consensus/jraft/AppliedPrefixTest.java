@@ -30,8 +30,9 @@ final class AppliedPrefixTest {
     @Test
     void leavesARequestThatJRaftCanCompareOrThatFollowsAGap() {
         AppendEntriesRequest request = after(4, "five", "six");
+        AppliedPrefix unreleased = new AppliedPrefix(() -> 5, at -> 10 * at);
 
-        assertThat(new AppliedPrefix(() -> 5, _ -> 1).removeFrom(request)).isSameAs(request);
+        assertThat(unreleased.removeFrom(request)).isSameAs(request);
         assertThat(released(4).removeFrom(request)).isSameAs(request);
         assertThat(released(3).removeFrom(request)).isSameAs(request);
     }
