@@ -195,9 +195,12 @@ final class WatchedChannel implements AutoCloseable {
                         .orElseThrow());
     }
 
+    /// The shutdown is only queued while another thread runs the synchronization context. Until
+    /// then the resolver needs its timers and its servers, or gRPC logs their loss.
     @Override
     public void close() {
         channel.shutdownNow();
+        eventually(channel::isTerminated);
         timers.shutdownNow();
         NameResolverRegistry.getDefaultRegistry().deregister(resolvers);
         LoadBalancerRegistry.getDefaultRegistry().deregister(balancers);
