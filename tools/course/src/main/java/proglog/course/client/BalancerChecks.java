@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 
 /// What the checks of the reader's balancer share. A check plays the resolver, and no timer runs,
-/// so a call that has no server when it has started is one that waits.
+/// so a call that has no server when it has started is one that waits. A server's thread may still
+/// run the synchronization context after a call has ended, so each event waits for that context.
 abstract class BalancerChecks extends ChannelChecks {
 
     final List<LoadBalancer.Subchannel> created = new CopyOnWriteArrayList<>();
@@ -59,7 +60,13 @@ abstract class BalancerChecks extends ChannelChecks {
         if (listener != null) { // or else the balancer's constructor has thrown
             listener.onResult(
                     NameResolver.ResolutionResult.newBuilder().setAddressesOrError(result).build());
+            channel.settle();
         }
+    }
+
+    final void unplug(String server) {
+        cluster.unplug(server);
+        channel.settle();
     }
 
     /// Makes as many calls as there are `servers`, to which they must go, in any order.

@@ -80,6 +80,7 @@ public abstract class PickingChecks extends BalancerChecks {
         report("b", "a", "c");
         requireRoute("Consume", "A server that returns needs a new subchannel.", "a", "c");
         channel.channel.shutdownNow();
+        channel.settle();
         requireSubchannels(4, 4, "Shut down all subchannels in shutdown.");
     }
 

@@ -21,12 +21,12 @@ public abstract class RoutingChecks extends BalancerChecks {
         report("a", "b", "c");
         requireState(true);
 
-        cluster.unplug("c");
+        unplug("c");
         requireRoute("Consume", READY, "b", "b", "b", "b");
-        cluster.unplug("b");
+        unplug("b");
         requireRoute("Consume", READY, "a", "a");
         requireState(true);
-        cluster.unplug("a");
+        unplug("a");
         requireRoute("Consume", "With no server, return withNoResult().", WatchedChannel.WAITS);
         requireState(false);
     }
@@ -44,11 +44,12 @@ public abstract class RoutingChecks extends BalancerChecks {
     void aFollowerThatReturnsGetsReadsAgain() throws IOException {
         report("a", "b", "c");
 
-        cluster.unplug("c");
+        unplug("c");
         cluster.restart("c", Optional.empty());
         cluster.listen("c");
         cluster.step("gRPC's backoff ends");
         channel.channel.resetConnectBackoff();
+        channel.settle();
 
         requireRoute(
                 "Consume",
@@ -80,7 +81,7 @@ public abstract class RoutingChecks extends BalancerChecks {
         report("a", "b", "c");
         int before = refreshes.get();
 
-        cluster.unplug("a");
+        unplug("a");
 
         cluster.require(
                 refreshes.get() > before,
