@@ -3,6 +3,7 @@ package proglog.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -41,5 +42,17 @@ final class ExpectedOutputTest {
     void matchesWhatThePageSays(Case example) {
         assertThat(new ExpectedOutput(example.expected()).matches(example.printed()))
                 .isEqualTo(example.matches());
+    }
+
+    @Test
+    void namesTheFirstLineThatDiffers() {
+        var output = new ExpectedOutput(List.of("…", "b…", "c"));
+
+        assertThat(output.firstDifference(List.of("a", "b1", "x")))
+                .isEqualTo("expected 'c', but found 'x'");
+        assertThat(output.firstDifference(List.of("a", "b1")))
+                .isEqualTo("expected 'c', but found the end");
+        assertThat(output.firstDifference(List.of("b", "c", "d")))
+                .isEqualTo("expected the end, but found 'd'");
     }
 }

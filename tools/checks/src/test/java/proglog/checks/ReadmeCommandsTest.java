@@ -101,6 +101,7 @@ final class ReadmeCommandsTest {
                 .isEqualTo(
                         """
                         README.md:2: $ echo one; echo two
+                        expected 'three', but found 'two'
                         expected:
                           one
                           three

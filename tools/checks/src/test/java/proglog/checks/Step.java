@@ -52,11 +52,12 @@ record Step(int line, String command, ExpectedOutput output) {
     String difference(MarkdownFile page, List<String> printed) {
         return output.matches(printed)
                 ? ""
-                : "%s:%s: $ %s\nexpected:\n%sprinted:\n%s"
+                : "%s:%s: $ %s\n%s\nexpected:\n%sprinted:\n%s"
                         .formatted(
                                 page.path().getFileName(),
                                 line,
                                 command,
+                                output.firstDifference(printed),
                                 indented(output.lines()),
                                 indented(printed));
     }
