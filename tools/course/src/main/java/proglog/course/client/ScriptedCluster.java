@@ -1,5 +1,6 @@
 package proglog.course.client;
 
+import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
@@ -107,15 +108,19 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
     ResolverConfig resolverConfig(Duration interval, String... seeds) {
         ClientConfig client = config(WatchedClient.AMPLE, WatchedClient.AMPLE, seeds);
         return new ResolverConfig(
-                client.seeds(), this::connect, this::socketAddress, client.timeout(), interval);
+                client.seeds(),
+                address -> connect(address, new RootContext()),
+                this::socketAddress,
+                client.timeout(),
+                interval);
     }
 
-    synchronized ManagedChannel connect(String address) {
+    synchronized ManagedChannel connect(String address, ClientInterceptor... interceptors) {
         if (NODES.stream().noneMatch(node -> node.rpcAddress().equals(address))) {
             step("a client connects to '%s', where no server listens".formatted(address));
         }
         var builder = InProcessChannelBuilder.forName(prefix + address).directExecutor();
-        channels.add(builder.propagateCauseWithStatus(true).build());
+        channels.add(builder.intercept(interceptors).propagateCauseWithStatus(true).build());
         return channels.getLast();
     }
 
