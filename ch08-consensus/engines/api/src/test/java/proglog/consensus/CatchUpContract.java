@@ -78,6 +78,8 @@ public interface CatchUpContract extends TestCluster.Engines {
 
             LeaderCalls.repeat(() -> {
                 CompletableFuture<Void> added = cluster.leader().consensus().addVoter(b.node());
+                // The leader holds back its snapshots only for a node that it has reached.
+                Background.until(() -> added.isDone() || b.consensus().stats().term() > 0);
                 while (!added.isDone()) {
                     cluster.append("more ".repeat(100) + texts.incrementAndGet());
                 }
