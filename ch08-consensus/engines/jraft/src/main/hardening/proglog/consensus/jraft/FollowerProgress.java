@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// Tells the followers that catch up from those that stall. Thread-safe.
 ///
@@ -40,15 +41,19 @@ final class FollowerProgress {
     /// Whether the follower `name` advances, and lacks the entry at `index`.
     ///
     /// @param next the index of its next entry; 0 if it has not responded yet
-    /// @param isSending whether a follower has fetched a part of a snapshot lately
-    synchronized boolean lacks(String name, long index, long next, boolean isSending, long now) {
+    /// @param isSending whether a follower has fetched a part of a snapshot lately. It is asked
+    ///   only now: a transfer may have begun while the caller waited for `next`.
+    synchronized boolean lacks(
+            String name, long index, long next, BooleanSupplier isSending, long now) {
         Follower follower = follower(name);
         if (next != follower.next) {
             follower.next = next;
             follower.movedNanos = now;
         }
         if (follower.offered != 0) {
-            return follower.offered < index && isSending && follower.failures < ATTEMPTS;
+            return follower.offered < index
+                    && isSending.getAsBoolean()
+                    && follower.failures < ATTEMPTS;
         }
         return next <= index && now - follower.movedNanos < STILL_NANOS;
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
@@ -91,7 +92,7 @@ final class PeerRpcClient implements RpcClient {
     /// Whether a reachable follower that is making progress lacks the entry at `index`.
     ///
     /// @param isSending whether a follower has fetched a part of a snapshot lately
-    boolean isAnyCatchingUp(long index, boolean isSending) {
+    boolean isAnyCatchingUp(long index, BooleanSupplier isSending) {
         long now = System.nanoTime();
         return peers.entrySet().stream()
                 .filter(peer -> peer.getValue().isConnected())

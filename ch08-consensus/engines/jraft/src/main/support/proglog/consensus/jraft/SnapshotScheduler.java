@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
@@ -18,7 +19,9 @@ import proglog.LogUnavailableException;
 /// Thread-safe.
 ///
 /// A follower that needs a released entry has to start again with a snapshot, and under load it
-/// would never catch up. So both wait for a follower that advances, but only within limits.
+/// would never catch up. So both wait for a follower that advances, but only within limits. A
+/// snapshot that has begun before the follower appears is not held back, and may cost it a second
+/// transfer.
 final class SnapshotScheduler implements StateSnapshots.Schedule {
 
     private static final Logger logger = LoggerFactory.getLogger(SnapshotScheduler.class);
@@ -101,7 +104,7 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
     }
 
     private boolean isNeededByFollower(long index) {
-        boolean isSending = raft.snapshotLinks().isSending();
+        BooleanSupplier isSending = raft.snapshotLinks()::isSending;
         return raft.calls().filter(calls -> calls.isAnyCatchingUp(index, isSending)).isPresent();
     }
 

@@ -51,6 +51,6 @@ final class FollowerProgressTest {
     }
 
     private boolean needs(long index, long next, boolean isSending, int second) {
-        return progress.lacks("b", index, next, isSending, TimeUnit.SECONDS.toNanos(second));
+        return progress.lacks("b", index, next, () -> isSending, TimeUnit.SECONDS.toNanos(second));
     }
 }
