@@ -2,23 +2,25 @@ package proglog.consensus.jraft;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Tells the followers that catch up from those that stall. Thread-safe.
 ///
 /// A follower advances while its next index changes, or while it fetches a snapshot. One that fails
-/// to install snapshot after snapshot, as on a full disk, stalls.
+/// to install snapshot after snapshot, as on a full disk, stalls. The failures must go on for a
+/// while, because a new node rejects every snapshot until it has connected to the leader.
 final class FollowerProgress {
 
     private static final long STILL_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final int ATTEMPTS = 2;
 
     private static final class Follower {
         private long next = -1; // its next index, when it was looked at last
         private long movedNanos;
         private long offered; // the last entry of the snapshot that it is installing, or 0
-        private int failures; // of snapshots, in a row
+        private OptionalLong failingSince = OptionalLong.empty(); // to install any snapshot
+        private boolean keepsFailing;
     }
 
     private final Map<String, Follower> followers = new HashMap<>(); // guarded by this
@@ -32,8 +34,10 @@ final class FollowerProgress {
     synchronized void answered(String name, boolean isInstalled, long now) {
         Follower follower = follower(name);
         follower.offered = 0;
-        follower.failures = isInstalled ? 0 : follower.failures + 1;
-        if (follower.failures < ATTEMPTS) {
+        long since = follower.failingSince.orElse(now);
+        follower.failingSince = isInstalled ? OptionalLong.empty() : OptionalLong.of(since);
+        follower.keepsFailing = !isInstalled && now - since >= STILL_NANOS;
+        if (!follower.keepsFailing) {
             follower.movedNanos = now;
         }
     }
@@ -51,9 +55,7 @@ final class FollowerProgress {
             follower.movedNanos = now;
         }
         if (follower.offered != 0) {
-            return follower.offered < index
-                    && isSending.getAsBoolean()
-                    && follower.failures < ATTEMPTS;
+            return follower.offered < index && isSending.getAsBoolean() && !follower.keepsFailing;
         }
         return next <= index && now - follower.movedNanos < STILL_NANOS;
     }

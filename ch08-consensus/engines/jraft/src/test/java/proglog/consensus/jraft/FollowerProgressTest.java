@@ -40,14 +40,25 @@ final class FollowerProgressTest {
     void aFollowerThatFailsToInstallSnapshotsNeedsNothingUntilItSucceeds() {
         for (int i = 0; i < 2; i++) {
             progress.offered("b", 50);
-            progress.answered("b", false, 0);
+            progress.answered("b", false, TimeUnit.SECONDS.toNanos(2L * i));
         }
         progress.offered("b", 50);
 
-        assertThat(needs(100, 10, true, 1)).isFalse();
-        progress.answered("b", true, 0);
+        assertThat(needs(100, 10, true, 3)).isFalse();
+        progress.answered("b", true, TimeUnit.SECONDS.toNanos(4));
         progress.offered("b", 200);
         assertThat(needs(300, 51, true, 60)).isTrue();
+    }
+
+    @Test
+    void aFollowerMayRejectSnapshotsWhileItConnects() {
+        for (int i = 0; i < 5; i++) {
+            progress.offered("b", 50);
+            progress.answered("b", false, TimeUnit.MILLISECONDS.toNanos(250L * i));
+        }
+        progress.offered("b", 50);
+
+        assertThat(needs(51, 0, true, 600)).isTrue();
     }
 
     private boolean needs(long index, long next, boolean isSending, int second) {
