@@ -70,25 +70,32 @@ public interface CatchUpContract extends TestCluster.Engines {
 
     @Test
     default void anEmptyNodeCatchesUpWhileTheLogGrows(@TempDir Path folder) {
+        // After a failed attempt the leader takes the snapshot that it has held back. So each
+        // attempt has its own cluster.
+        AtomicInteger attempts = new AtomicInteger();
+        LeaderCalls.repeat(
+                () -> addWhileTheLogGrows(folder.resolve("attempt-" + attempts.incrementAndGet())));
+    }
+
+    private CompletableFuture<Void> addWhileTheLogGrows(Path folder) {
         try (TestCluster cluster = TestCluster.in(folder, this, CatchUpContract::withSmallFiles)) {
             cluster.found("a");
             snapshots(cluster);
             TestNode b = cluster.start("b");
-            AtomicInteger texts = new AtomicInteger();
 
-            LeaderCalls.repeat(() -> {
-                CompletableFuture<Void> added = cluster.leader().consensus().addVoter(b.node());
-                // The leader holds back its snapshots only for a node that it has reached.
-                Background.until(() -> added.isDone() || b.consensus().stats().term() > 0);
-                while (!added.isDone()) {
-                    cluster.append("more ".repeat(100) + texts.incrementAndGet());
-                }
-                return added;
-            });
-            cluster.append("last");
+            CompletableFuture<Void> added = cluster.leader().consensus().addVoter(b.node());
+            // The leader holds back its snapshots only for a node that it has reached.
+            Background.until(() -> added.isDone() || b.consensus().stats().term() > 0);
+            for (int i = 0; !added.isDone(); i++) {
+                cluster.append("more ".repeat(100) + i);
+            }
 
-            assertThat(cluster.agreeOn("last")).isNotEmpty();
-            assertThat(b.machine().restored()).isEqualTo(1);
+            if (!added.isCompletedExceptionally()) {
+                cluster.append("last");
+                assertThat(cluster.agreeOn("last")).isNotEmpty();
+                assertThat(b.machine().restored()).isEqualTo(1);
+            }
+            return added;
         }
     }
 
