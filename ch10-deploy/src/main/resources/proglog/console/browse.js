@@ -20,7 +20,7 @@ export const topicPath = (topic) => `/console/topics/${encodeURIComponent(topic)
 const filePath = (topic, { partition, offset }, route) => `/console/logs/${topic}${partition ? ':' + partition : ''}/${route}?offset=${offset}`;
 
 /** @type {(millis: number) => string} */
-const exactTime = (millis) => `${dayAndClock(millis)}.${String(millis % 1000).padStart(3, '0')}`;
+const exactTime = (millis) => `${dayAndClock(millis)}.${String(((millis % 1000) + 1000) % 1000).padStart(3, '0')}`;
 
 /** Badges tell null, empty and binary data from any text. @type {(field: Field) => HTMLElement} */
 function shown({ kind, text, bytes, isCut }) {
@@ -147,7 +147,7 @@ export function recordView({ root, signal }, topic, partition, offset) {
     const value = new Uint8Array(await (await ask(filePath(topic, record, 'value'), { signal })).arrayBuffer());
     figures(root)({
       appended: exactTime(record.at),
-      timestamp: timestamp < 0 ? '–' : exactTime(timestamp),
+      timestamp: timestamp === -1 ? '–' : exactTime(timestamp),
       key: size(record.key.bytes),
       value: size(value.length),
       headers: whole.format(record.headerCount),

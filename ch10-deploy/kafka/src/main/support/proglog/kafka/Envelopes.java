@@ -1,5 +1,10 @@
 package proglog.kafka;
 
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.utils.ByteBufferOutputStream;
+import java.util.LongSummaryStatistics;
+import java.io.UncheckedIOException;
+import java.io.DataOutputStream;
 import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,14 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
@@ -64,33 +66,62 @@ final class Envelopes {
 
     /// `records`, which have the same [#appendTime], as one batch without compression.
     static ByteBuffer encode(List<LogRecord> records) {
-        int bytes =
-                DefaultRecordBatch.RECORD_BATCH_OVERHEAD
-                        + records.stream().mapToInt(Envelopes::size).sum();
-        long appendTime = appendTime(records.getFirst());
-        MemoryRecordsBuilder batch =
-                MemoryRecords.builder(
-                        ByteBuffer.allocate(bytes),
-                        RecordBatch.CURRENT_MAGIC_VALUE,
-                        Compression.NONE,
-                        appendTime == RecordBatch.NO_TIMESTAMP
-                                ? TimestampType.CREATE_TIME
-                                : TimestampType.LOG_APPEND_TIME,
-                        records.getFirst().offset(),
-                        appendTime);
-        for (LogRecord record : records) {
-            long timestamp = timestamp(record);
-            Message message = Message.ofEnvelope(record.value());
-            Header[] headers = new Header[message.headers().size()];
-            Arrays.setAll(headers, i -> header(message.headers().get(i)));
-            batch.appendWithOffset(
-                    record.offset(),
-                    timestamp,
+        ByteBuffer batch =
+                ByteBuffer.allocate(
+                        DefaultRecordBatch.RECORD_BATCH_OVERHEAD
+                                + records.stream().mapToInt(Envelopes::size).sum());
+        long[] timestamps = records.stream().mapToLong(Envelopes::timestamp).toArray();
+        LongSummaryStatistics range = Arrays.stream(timestamps).summaryStatistics();
+        // Kafka's builder of batches rejects a timestamp before 1970, and so does a header.
+        long baseTimestamp = range.getMin() < 0 ? 0 : timestamps[0];
+        long baseOffset = records.getFirst().offset();
+        var out =
+                new DataOutputStream(
+                        new ByteBufferOutputStream(
+                                batch.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)));
+        for (int i = 0; i < timestamps.length; i++) {
+            write(out, records.get(i), baseOffset, timestamps[i] - baseTimestamp);
+        }
+        int bytes = batch.position();
+        DefaultRecordBatch.writeHeader(
+                batch.position(0),
+                baseOffset,
+                (int) (records.getLast().offset() - baseOffset),
+                bytes,
+                RecordBatch.CURRENT_MAGIC_VALUE,
+                CompressionType.NONE,
+                appendTime(records.getFirst()) == RecordBatch.NO_TIMESTAMP
+                        ? TimestampType.CREATE_TIME
+                        : TimestampType.LOG_APPEND_TIME,
+                baseTimestamp,
+                Math.max(range.getMax(), RecordBatch.NO_TIMESTAMP),
+                RecordBatch.NO_PRODUCER_ID,
+                RecordBatch.NO_PRODUCER_EPOCH,
+                RecordBatch.NO_SEQUENCE,
+                /* isTransactional= */ false,
+                /* isControlBatch= */ false,
+                /* isDeleteHorizonSet= */ false,
+                RecordBatch.NO_PARTITION_LEADER_EPOCH,
+                records.size());
+        return batch.slice(0, bytes);
+    }
+
+    private static void write(
+            DataOutputStream out, LogRecord record, long baseOffset, long timestampDelta) {
+        Message message = Message.ofEnvelope(record.value());
+        Header[] headers = new Header[message.headers().size()];
+        Arrays.setAll(headers, i -> header(message.headers().get(i)));
+        try {
+            DefaultRecord.writeTo(
+                    out,
+                    (int) (record.offset() - baseOffset),
+                    timestampDelta,
                     shared(message.key().orElse(Bytes.NULL)),
                     shared(message.value()),
                     headers);
+        } catch (IOException impossible) { // it writes to memory
+            throw new UncheckedIOException(impossible);
         }
-        return batch.build().buffer();
     }
 
     private static Header header(Map.Entry<String, Bytes> header) {
@@ -105,9 +136,7 @@ final class Envelopes {
 
     /// The producer's time of `record`, or else that of its append.
     static long timestamp(LogRecord record) {
-        return Math.max(
-                number(record, TIMESTAMP, record.appendedAt().toEpochMilli()),
-                RecordBatch.NO_TIMESTAMP);
+        return number(record, TIMESTAMP, record.appendedAt().toEpochMilli());
     }
 
     /// The timestamp of `record` if its type is `LogAppendTime`, or else -1. A batch has only one.

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import proglog.logs.v1.Envelope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,5 +88,27 @@ final class ProducedBatchTest {
 
         fetched.firstBatch().ensureValid();
         assertThat(fetched.records()).map(SimpleRecord::new).containsExactly(sent);
+    }
+
+    @Test
+    void storesTimestampsBefore1970AsEnvelopesWhichEveryVersionReads() {
+        List<Long> timestamps = List.of(-86_400_001L, 7L, -1L, Long.MIN_VALUE);
+        List<LogRecord> records = new ArrayList<>();
+        for (long timestamp : timestamps) { // Kafka's builder rejects them
+            Bytes envelope =
+                    Bytes.wrap(
+                            Envelope.newBuilder()
+                                    .setTimestampMillis(timestamp)
+                                    .build()
+                                    .toByteArray());
+            records.add(new LogRecord(records.size(), Instant.EPOCH, envelope));
+        }
+        MemoryRecords sent = MemoryRecords.readableRecords(Envelopes.encode(records));
+
+        assertThat(sent.records()).map(one -> one.timestamp()).isEqualTo(timestamps);
+        assertThat(sent.firstBatch().maxTimestamp()).isEqualTo(7);
+        assertThat(stored(sent, true))
+                .map(value -> Envelope.parseFrom(value.asByteBuffer()).getTimestampMillis())
+                .isEqualTo(timestamps);
     }
 }

@@ -17,7 +17,8 @@ import proglog.grpc.RejectedException;
 /// returns the stored bytes. Only a reader of envelopes decompresses the batch again.
 ///
 /// The batch is converted to envelopes while some node cannot read Kafka's format, or if its
-/// records are not numbered from 0, because consumers would then compute wrong offsets.
+/// records are not numbered from 0, because consumers would then compute wrong offsets. So is a
+/// batch with a timestamp before 1970, which nodes of earlier versions could not decompress.
 public final class KafkaBatch {
 
     /// The maximum weight of a batch: its decompressed bytes, plus 64 for each record. A reader of
@@ -53,7 +54,9 @@ public final class KafkaBatch {
             long yieldAt = SLICE_WEIGHT;
             for (int i = 0, count = header.count(); i < count; i++) {
                 records.next();
-                isRegular &= records.offsetDelta() == i;
+                isRegular &=
+                        records.offsetDelta() == i
+                                && records.timestamp() >= KafkaHeader.NO_TIMESTAMP;
                 latest = Math.max(latest, records.timestamp());
                 if (records.weight() > yieldAt) {
                     yieldAt = records.weight() + SLICE_WEIGHT;
@@ -69,7 +72,8 @@ public final class KafkaBatch {
                                         ENTRY_WEIGHT,
                                         isRegular
                                                 ? "until all nodes are upgraded and have been seen"
-                                                : "if its records are not numbered from 0 on"));
+                                                : "with timestamps before 1970, or records not"
+                                                      + " numbered from 0"));
             }
             header.normalize(latest);
             return new KafkaBatch(header.batch(), records, isRegular && allNodesReadIt);

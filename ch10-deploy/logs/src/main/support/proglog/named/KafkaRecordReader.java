@@ -126,10 +126,6 @@ final class KafkaRecordReader implements AutoCloseable {
         if (headers < 0 || window.position() != end) {
             throw malformed();
         }
-        if (timestamp < KafkaHeader.NO_TIMESTAMP) {
-            throw new RejectedException(
-                    "INVALID_TIMESTAMP", "a timestamp is negative; use one from 1970 on");
-        }
         return own;
     }
 
