@@ -172,7 +172,8 @@ final class KafkaSettingsTest {
 
     @Test
     void aConsumerThatSubscribedBeforeTheCreationGetsAllPartitions() throws Exception {
-        try (var consumer = kafka.consumer("root", "group.id", "early")) {
+        try (var consumer =
+                kafka.consumer("root", "group.id", "early", "heartbeat.interval.ms", 100)) {
             consumer.subscribe(List.of("early"));
             Background.until(() ->
                     consumer.poll(Duration.ofMillis(20)).isEmpty()

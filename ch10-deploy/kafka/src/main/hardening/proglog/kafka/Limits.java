@@ -18,12 +18,16 @@ final class Limits {
     /// For memory, a majority or a leader.
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    static final int PRODUCE_BYTES = 16 << 20;
+    /// Kafka's `socket.request.max.bytes` if the heap allows it, and always room for the largest
+    /// batch.
+    static final int PRODUCE_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 8, 17 << 20, 100 << 20);
+
     static final int OTHER_REQUEST_BYTES = 1 << 20;
     static final int FIELDS_OF_A_REQUEST = 100_000;
 
     /// The limit of a batch on the wire.
-    static final int BATCH_BYTES = 8 << 20;
+    static final int BATCH_BYTES = 16 << 20;
 
     static final int FETCH_BYTES = 4 << 20;
 

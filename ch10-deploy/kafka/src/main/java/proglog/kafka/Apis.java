@@ -86,7 +86,7 @@ final class Apis implements RequestHandler {
         produce = new ProduceApi(all, received, answers);
         fetch = new FetchApi(all, answers);
         offsets = new OffsetsApi(all);
-        groups = new GroupsApi(all, coordinator, new GrowthNotices.OfLeaders(all, autoCreated > 0));
+        groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         commits = new CommitsApi(all, coordinator);
         topics = new TopicsApi(all, Math.max(1, autoCreated));
         configs = new ConfigsApi(all, autoCreated);

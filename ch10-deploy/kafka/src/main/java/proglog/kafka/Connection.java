@@ -53,7 +53,7 @@ final class Connection implements FrameReader.Receiver {
                     .name("kafka-client")
                     .unstarted(() -> KafkaErrors.reportTo(this::report, this::run));
     private final Queue<Frame> frames = new ConcurrentLinkedQueue<>(); // the first is being handled
-    private final GrowthNotices growth = new GrowthNotices();
+    private final PipelineOrder order = new PipelineOrder();
     private final Deque<Step> steps = new ArrayDeque<>();
     private final Map<CommitLog, Appender> appenders = new HashMap<>(); // while there are steps
     private final Map<CommitLog, Deque<Step>> appends = new HashMap<>(); // likewise
@@ -183,8 +183,8 @@ final class Connection implements FrameReader.Receiver {
         return caller;
     }
 
-    GrowthNotices growth() {
-        return growth;
+    PipelineOrder order() {
+        return order;
     }
 
     Client client() {
@@ -194,6 +194,12 @@ final class Connection implements FrameReader.Receiver {
     /// Runs `finish` after all earlier steps.
     void later(Runnable finish) {
         steps.add(new Step(CompletableFuture.completedFuture(null), finish));
+    }
+
+    /// Runs `finish` after all earlier steps, once `isDue` is complete.
+    void after(CompletableFuture<?> isDue, Runnable finish) {
+        steps.add(new Step(isDue, finish));
+        var _ = isDue.whenComplete((_, _) -> wake());
     }
 
     /// Starts to append `batch` after this client's earlier batches. `finish` gets the offsets from

@@ -71,7 +71,6 @@ record FetchApi(Topics topics, MemoryPool budget) {
                             OffsetsApi.requireEpoch(
                                     KafkaErrors.led(topics, topic, asked.partition()),
                                     asked.currentLeaderEpoch()));
-            partition.ifPresent(connection.growth()::check);
         }
 
         // OFFSET_OUT_OF_RANGE makes a consumer reset its position, and a deposed leader may have a

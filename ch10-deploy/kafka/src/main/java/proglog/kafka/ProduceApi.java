@@ -1,5 +1,7 @@
 package proglog.kafka;
 
+import proglog.named.v1.LogState;
+import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -15,7 +17,6 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.consensus.ReplicatedLog;
@@ -25,7 +26,7 @@ import proglog.named.Topics;
 import proglog.security.Action;
 
 /// Appends the batches of producers. Whatever `acks` is set to, an acknowledgement means that a
-/// majority of the replicas has synced the batch. Thread-safe.
+/// majority of the replicas has synced the batch, or more with [MinInSync]. Thread-safe.
 final class ProduceApi {
 
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
@@ -69,24 +70,42 @@ final class ProduceApi {
     /// not refer to the request's bytes, because that memory is released before the commit.
     void begin(Request request, ProduceRequestData asked, Connection connection) {
         ProduceResponseData answer = new ProduceResponseData();
+        RecordRules rules = new RecordRules();
         for (TopicProduceData topic : asked.topicData()) {
-            TopicProduceResponse ofTopic = new TopicProduceResponse().setName(topic.name());
+            String name = topic.name();
+            TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
             answer.responses().add(ofTopic);
             for (PartitionProduceData sent : topic.partitionData()) {
-                PartitionProduceResponse result =
-                        new PartitionProduceResponse().setIndex(sent.index()).setBaseOffset(-1);
-                ofTopic.partitionResponses().add(result);
-                attempt(
-                        result,
-                        () -> {
+                ProduceResult result =
+                        new ProduceResult(
+                                new PartitionProduceResponse()
+                                        .setIndex(sent.index())
+                                        .setBaseOffset(-1),
+                                connection
+                                        .order()
+                                        .of(
+                                                name,
+                                                sent.index(),
+                                                ProducedBatch.stamp(sent.records())));
+                ofTopic.partitionResponses().add(result.response());
+                var _ =
+                        result.attempt(() -> {
                             check(asked);
-                            connection.caller().requireOnTopic(topic.name(), Action.PRODUCE);
-                            new Append(
-                                            KafkaErrors.led(topics, topic.name(), sent.index()),
-                                            asked,
-                                            connection,
-                                            result)
-                                    .begin(ProducedBatch.of(sent.records(), request.version()));
+                            connection.caller().requireOnTopic(name, Action.PRODUCE);
+                            Partition led = KafkaErrors.led(topics, name, sent.index());
+                            LogState log =
+                                    topics.partition(name, sent.index())
+                                            .orElseThrow(() -> KafkaErrors.unknown(topics));
+                            Append append = new Append(log, led, asked, connection, result);
+                            var _ =
+                                    result.attempt(
+                                            led,
+                                            () ->
+                                                    append.begin(
+                                                            ProducedBatch.of(
+                                                                    sent.records(),
+                                                                    request.version()),
+                                                            rules));
                         });
             }
         }
@@ -97,27 +116,9 @@ final class ProduceApi {
                 connection.answer(
                         header, answer, header.version(), connection.client().share(responses));
             } else {
-                requireStored(answer);
+                ProduceResult.requireStored(answer);
             }
         });
-    }
-
-    // As in Kafka, a producer with acks=0 learns of a failure only by the closed connection.
-    private static void requireStored(ProduceResponseData answer) {
-        for (TopicProduceResponse topic : answer.responses()) {
-            for (PartitionProduceResponse result : topic.partitionResponses()) {
-                if (result.errorCode() != Errors.NONE.code()) {
-                    ApiError error = new ApiError(result.errorCode(), result.errorMessage());
-                    throw new IllegalStateException(
-                            "a batch with acks=0 for partition %s of '%s' has failed, and the batches behind it are lost; use acks=all to receive such errors. %s: %s"
-                                    .formatted(
-                                            result.index(),
-                                            topic.name(),
-                                            error.error(),
-                                            error.messageWithFallback()));
-                }
-            }
-        }
     }
 
     private static void check(ProduceRequestData asked) {
@@ -139,13 +140,19 @@ final class ProduceApi {
         private final Duration timeout;
         private final Duration stuck;
         private final Connection connection;
-        private final PartitionProduceResponse result;
+        private final ProduceResult result;
+        private final Optional<MinInSync> strict;
+        private final CompletableFuture<Long> stored = new CompletableFuture<>(); // if it is strict
 
         Append(
+                LogState state,
                 Partition partition,
                 ProduceRequestData asked,
                 Connection connection,
-                PartitionProduceResponse result) {
+                ProduceResult result) {
+            this.strict =
+                    Optional.of(new MinInSync(topics, state, partition))
+                            .filter(min -> asked.acks() == -1 && min.exceedsMajority());
             this.log = partition.log();
             this.partition = partition;
             this.usesAppendTime = partition.usesAppendTime();
@@ -156,28 +163,31 @@ final class ProduceApi {
             this.result = result;
         }
 
-        void begin(ProducedBatch produced) {
+        void begin(ProducedBatch produced, RecordRules rules) {
+            strict.ifPresent(min -> min.require(Errors.NOT_ENOUGH_REPLICAS));
             produced.requireAtMost(partition.maxMessageBytes());
             KafkaBatch valid = produced.validate(partition.takesKafkaBatches(), this::take);
-            if (!valid.hasOnlyKeyed() && partition.isCompacted()) {
-                throw Errors.INVALID_RECORD.exception(
-                        "the topic is compacted, so each record needs a key");
-            }
+            rules.check(produced.batch(), valid.hasOnlyKeyed(), partition, result.response());
             if (usesAppendTime) {
                 valid.useAppendTime(System.currentTimeMillis());
             }
             MemoryPool.Share share = take(2 * valid.size()); // as a batch and as a command
+            Deadline deadline = Deadline.after(timeout);
             try {
+                result.place().requireTurn(partition); // after the last wait
                 connection.append(
                         partition.metered(),
                         valid.toBatch(),
-                        Deadline.after(timeout),
-                        offsets -> finish(offsets, share));
+                        deadline,
+                        offsets -> finish(offsets, share, deadline));
             } catch (RuntimeException | Error failure) {
                 share.close();
                 throw failure;
             }
+            result.place().began();
             backlog.began(valid.size());
+            strict.ifPresent(_ ->
+                    connection.after(stored, () -> result.attempt(() -> deadline.await(stored))));
         }
 
         // Memory is charged to the partition, so a stalled partition leaves room for the others.
@@ -197,47 +207,29 @@ final class ProduceApi {
             }
         }
 
-        private void finish(Supplier<OffsetRange> offsets, MemoryPool.Share share) {
+        private void finish(
+                Supplier<OffsetRange> offsets, MemoryPool.Share share, Deadline deadline) {
+            PartitionProduceResponse response = result.response();
             try (share) {
-                attempt(result, () -> result.setBaseOffset(offsets.get().first()));
+                var _ =
+                        result.attempt(
+                                partition, () -> response.setBaseOffset(offsets.get().first()));
             } finally {
                 backlog.ended();
+                strict.filter(_ -> response.baseOffset() >= 0)
+                        .ifPresentOrElse(
+                                min -> min.watch(response.baseOffset(), deadline, stored),
+                                () -> stored.complete(-1L));
             }
-            var _ = KafkaErrors.ofPartition(() -> result.setLogStartOffset(log.offsets().first()));
-            if (usesAppendTime && result.baseOffset() >= 0) {
+            var _ =
+                    KafkaErrors.ofPartition(
+                            () -> response.setLogStartOffset(log.offsets().first()));
+            if (usesAppendTime && response.baseOffset() >= 0) {
                 var _ =
                         KafkaErrors.ofPartition(() ->
-                                result.setLogAppendTimeMs(
-                                        partition.appendMillis(result.baseOffset())));
+                                response.setLogAppendTimeMs(
+                                        partition.appendMillis(response.baseOffset())));
             }
         }
-    }
-
-    private static void attempt(PartitionProduceResponse result, Runnable work) {
-        ApiError error =
-                KafkaErrors.ofPartition(() -> {
-                    try {
-                        work.run();
-                    } catch (IllegalArgumentException refused) {
-                        throw of(refused).exception(refused.getMessage());
-                    }
-                });
-        if (error.isFailure()) {
-            result.setErrorCode(error.error().code()).setErrorMessage(error.message());
-        }
-        if (error.is(Errors.UNKNOWN_PRODUCER_ID)) { // or Java's client retries unchanged
-            result.setLogStartOffset(0);
-        }
-    }
-
-    private static Errors of(IllegalArgumentException refused) {
-        return Partition.Refusal.of(refused)
-                .map(refusal ->
-                        switch (refusal) {
-                            case GAP -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
-                            case OLD_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
-                            case FORGOTTEN -> Errors.UNKNOWN_PRODUCER_ID;
-                        })
-                .orElse(Errors.MESSAGE_TOO_LARGE);
     }
 }

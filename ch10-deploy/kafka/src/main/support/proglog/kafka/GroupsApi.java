@@ -47,7 +47,7 @@ import proglog.named.v1.Member;
 import proglog.security.Action;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
-record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices.OfLeaders growth) {
+record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
 
     private static final Duration MIN_SESSION = Duration.ofSeconds(1);
     private static final Duration MAX_SESSION = Duration.ofMinutes(30);

@@ -139,7 +139,8 @@ final class KafkaErrors {
 
     /// The partition, which this node leads.
     static Partition led(Topics topics, String topic, int partition) {
-        return topics.led(topics.partition(topic, partition).orElseThrow(() -> unknown(topics)))
+        return topics.admin()
+                .awaitLed(topics.partition(topic, partition).orElseThrow(() -> unknown(topics)))
                 .orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
     }
 

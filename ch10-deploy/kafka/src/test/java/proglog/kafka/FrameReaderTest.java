@@ -208,7 +208,7 @@ final class FrameReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-1, 0, Limits.PRODUCE_BYTES + 1})
+    @ValueSource(ints = {-1, 0, (100 << 20) + 1})
     void endsTheConnectionAtAnImpossibleLength(int length) {
         Sender client = new Sender();
         client.channel.writeInbound(Unpooled.buffer().writeInt(length).writeZero(100));

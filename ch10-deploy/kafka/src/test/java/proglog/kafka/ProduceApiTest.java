@@ -1,5 +1,11 @@
 package proglog.kafka;
 
+import proglog.LogUnavailableException;
+import proglog.named.Stamp;
+import java.util.stream.Stream;
+import java.util.stream.LongStream;
+import java.util.stream.IntStream;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,6 +45,7 @@ final class ProduceApiTest {
     private static Partition orders;
 
     private ProduceApi api;
+    private int sent;
     private long start; // the end of `orders` before the test
 
     @AutoClose
@@ -178,11 +185,95 @@ final class ProduceApiTest {
     }
 
     @Test
-    void tellsAProducerThatIsOlderThanTheTopicToStartAgain() {
-        PartitionProduceResponse result = produce(order(1, 0, 5));
+    void aProducerContinuesInANewTopicAndAfterItsFirstBatchWasRejected() {
+        assertThat(produce(order(1, 0, 5)).baseOffset()).isEqualTo(start);
 
-        assertThat(error(result)).isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
-        assertThat(result.logStartOffset()).isZero();
+        long producer = newProducer(null, Action.PRODUCE);
+        var large =
+                MemoryRecords.withIdempotentRecords(
+                        Compression.NONE, producer, (short) 0, 0, new SimpleRecord(new byte[2000]));
+        assertThat(error(produce(request(large, "orders")))).isEqualTo(Errors.MESSAGE_TOO_LARGE);
+        assertThat(produce(order(producer, 0, 1)).baseOffset()).isEqualTo(start + 1);
+    }
+
+    @Test
+    void aBatchDoesNotOvertakeAFirstBatchThatTheNodeHasFailed() {
+        long producer = newProducer(null, Action.PRODUCE);
+        RequestHandler afterAnElection =
+                (request, connection) -> {
+                    if (sent++ == 0) {
+                        connection
+                                .order()
+                                .of("orders", 0, Optional.of(new Stamp(producer, (short) 0, 0, 0)))
+                                .failed(Errors.NOT_LEADER_OR_FOLLOWER);
+                    }
+                    handle(request, connection);
+                };
+        try (var pipelined = new EmbeddedClient(Action.PRODUCE, afterAnElection)) {
+            IntStream.of(1, 2, 0, 1)
+                    .forEach(sequence -> pipelined.send(order(producer, 0, sequence), VERSION));
+
+            assertThat(Stream.generate(() -> error(results(pipelined).getFirst())).limit(4))
+                    .containsExactly(
+                            Errors.NOT_ENOUGH_REPLICAS,
+                            Errors.NOT_ENOUGH_REPLICAS,
+                            Errors.NONE,
+                            Errors.NONE);
+        }
+        assertThat(appended()).isEqualTo(2);
+    }
+
+    @Test
+    void aLeaderThatRejectsABatchNeitherDeniesLeadingNorGuessesAReason() {
+        var response = new PartitionProduceResponse();
+        var result =
+                new ProduceResult(response, new PipelineOrder().of("orders", 0, Optional.empty()));
+
+        assertThat(
+                        result.attempt(
+                                orders,
+                                () -> {
+                                    throw new LogUnavailableException("the disk is full");
+                                }))
+                .isFalse();
+        assertThat(error(response)).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(response.errorMessage()).isEqualTo("the disk is full");
+
+        assertThat(
+                        result.attempt(
+                                orders,
+                                () -> {
+                                    throw new IllegalArgumentException("a new reason");
+                                }))
+                .isFalse();
+        assertThat(error(response)).isEqualTo(Errors.UNKNOWN_SERVER_ERROR);
+    }
+
+    @Test
+    void namesTheRecordsWhoseTimestampsTheTopicRejects() {
+        var _ =
+                broker.create(
+                        "recent",
+                        Map.of(
+                                "message.timestamp.difference.max.ms",
+                                "3600000",
+                                "min.insync.replicas",
+                                "3"));
+        long now = System.currentTimeMillis();
+        SimpleRecord[] records =
+                LongStream.of(now, 5, -1, 2 * now)
+                        .mapToObj(time -> new SimpleRecord(time, new byte[1]))
+                        .toArray(SimpleRecord[]::new);
+
+        var rejected =
+                produce(
+                        request(
+                                MemoryRecords.withRecords(Compression.gzip().build(), records),
+                                "recent"));
+
+        assertThat(error(rejected)).isEqualTo(Errors.INVALID_TIMESTAMP);
+        assertThat(rejected.recordErrors()).map(one -> one.batchIndex()).containsExactly(1, 3);
+        assertThat(produce(request(batch(records[0], records[2]), "recent")).baseOffset()).isZero();
     }
 
     @Test
@@ -200,8 +291,11 @@ final class ProduceApiTest {
         var _ = broker.create("table", Map.of("cleanup.policy", "compact"));
         SimpleRecord keyed = new SimpleRecord(new byte[1], new byte[1]);
 
-        assertThat(error(produce(request(batch(keyed, KEYLESS), "table"))))
-                .isEqualTo(Errors.INVALID_RECORD);
+        var rejected = produce(request(batch(keyed, KEYLESS, keyed, KEYLESS), "table"));
+
+        assertThat(error(rejected)).isEqualTo(Errors.INVALID_RECORD);
+        assertThat(rejected.recordErrors()).map(one -> one.batchIndex()).containsExactly(1, 3);
+        assertThat(rejected.errorMessage()).contains("2 of its 4 records", "needs a key");
         assertThat(produce(request(batch(keyed), "table")).baseOffset()).isZero();
     }
 

@@ -29,7 +29,8 @@ import proglog.named.v1.Recovery;
 /// after its predecessor. One thread at a time proposes, and one applies.
 ///
 /// Chapter 1's `Producers` allows gaps, because its clients wait after a failure. Kafka's clients
-/// do not wait: their second batch may be in flight when the first one is rejected.
+/// do not wait: their second batch may be in flight when the first one is rejected. As in Kafka, an
+/// unknown producer may begin anywhere, but [FirstBatches] keeps it from overtaking itself.
 ///
 /// Every replica remembers the batches that it has applied in a [BatchTable], where they expire by
 /// the times of later appends. The leader adds the batches that it has proposed in its term: a
@@ -51,7 +52,7 @@ final class Sequences {
     // The lock is never held while Raft is called: a proposal may wait for the applying thread.
     private BatchTable applied = new BatchTable();
     private final Map<Long, List<Sent>> proposed = new HashMap<>(); // and not applied yet
-    private final Map<Long, Sent> refused = new HashMap<>(); // by Raft, and not sent again yet
+    private final FirstBatches<Long> refused = new FirstBatches<>(); // and not sent again yet
     private long term; // of those
     private long horizon; // a producer up to this id may have appended without being remembered
     private int warnedHour;
@@ -67,10 +68,8 @@ final class Sequences {
             return (sequence + count) & Integer.MAX_VALUE;
         }
 
-        boolean isAfter(Sent other) {
-            return epoch == other.epoch
-                    ? ((sequence - other.next()) & Integer.MAX_VALUE) < Integer.MAX_VALUE / 2
-                    : epoch > other.epoch;
+        Stamp of(long producer) {
+            return new Stamp(producer, epoch, sequence, 0);
         }
     }
 
@@ -124,10 +123,14 @@ final class Sequences {
         List<Sent> known = new ArrayList<>();
         applied.of(producer).forEach(row -> known.add(stored(row)));
         known.addAll(proposed.getOrDefault(producer, List.of()));
-        Optional<Sent> earlier = known.stream().filter(batch::repeats).findAny();
+        Optional<Sent> earlier =
+                known.stream()
+                        .filter(one -> one.epoch() == known.getLast().epoch() && batch.repeats(one))
+                        .findAny();
         if (earlier.isEmpty()) {
             requireNext(producer, known, batch);
             if (known.isEmpty()) {
+                requireFirst(batch.of(producer));
                 requireRoom(hour);
             }
             refused.remove(producer);
@@ -138,32 +141,43 @@ final class Sequences {
 
     @Task("10.8")
     private void requireNext(long producer, List<Sent> known, Sent batch) {
-        if (!known.isEmpty() && batch.epoch() < known.getLast().epoch()) {
+        if (known.isEmpty()) {
+            return;
+        }
+        Sent last = known.getLast();
+        if (batch.epoch() < last.epoch()) {
             throw Refusal.OLD_EPOCH.exception();
         }
-        boolean begins = known.isEmpty() || batch.epoch() > known.getLast().epoch();
-        if (batch.sequence() != (begins ? 0 : known.getLast().next())
+        if (batch.sequence() != (batch.epoch() > last.epoch() ? 0 : last.next())
                 && !resumes(producer, known, batch)) {
-            throw (known.isEmpty() && producer <= created ? Refusal.FORGOTTEN : Refusal.GAP)
-                    .exception();
+            throw Refusal.GAP.exception();
         }
     }
 
-    // Whether the batches before `batch` may have been stored, and have expired or were lost in a
-    // recovery. Like Kafka, the log then accepts any sequence: librdkafka does not survive an
-    // error.
+    // Whether the batches between `known` and `batch` may have been lost in a recovery.
     private boolean resumes(long producer, List<Sent> known, Sent batch) {
-        Sent before = refused.get(producer);
-        if (before != null && batch.epoch() == before.epoch() && batch.isAfter(before)) {
-            return false;
+        return known.isEmpty()
+                || (!refused.mayOvertake(producer, batch.of(producer), false)
+                        && !proposed.containsKey(producer)
+                        && known.getLast().offsets().resultNow().next() <= recovery.getEnd()
+                        && batch.of(producer).isAfter(known.getLast().of(producer)));
+    }
+
+    // After the first term, an earlier batch may have failed at another leader.
+    private void requireFirst(Stamp batch) {
+        long producer = batch.producer();
+        boolean mayBeForgotten =
+                (horizon > created && producer <= horizon)
+                        || (recovery.getEpoch() > 0
+                                && producer >> TIME_SHIFT <= recovery.getMillis());
+        if (refused.mayOvertake(producer, batch, term > 1 && !mayBeForgotten)) {
+            refused.failed(producer, batch);
+            throw Refusal.FORGOTTEN.exception();
         }
-        if (known.isEmpty()) {
-            return (horizon > created && producer <= horizon)
-                    || (recovery.getEpoch() > 0 && producer >> TIME_SHIFT <= recovery.getMillis());
-        }
-        return !proposed.containsKey(producer)
-                && known.getLast().offsets().resultNow().next() <= recovery.getEnd()
-                && batch.isAfter(known.getLast());
+    }
+
+    synchronized boolean remembers(long producer) {
+        return !applied.of(producer).isEmpty();
     }
 
     private void requireRoom(int hour) {
@@ -184,7 +198,7 @@ final class Sequences {
 
     private synchronized void refuse(long producer, Sent batch) {
         withdraw(producer, batch::equals);
-        refused.merge(producer, batch, (one, other) -> one.isAfter(other) ? other : one);
+        refused.failed(producer, batch.of(producer));
     }
 
     private synchronized void withdraw(long producer, Predicate<Sent> ended) {

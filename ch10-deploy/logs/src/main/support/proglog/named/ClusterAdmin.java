@@ -41,6 +41,14 @@ public final class ClusterAdmin {
         return routes.reconciler().open(log).map(replica -> replica.report(true));
     }
 
+    /// This node's replica of `log` if it leads. Waits briefly for one that has just been elected.
+    public Optional<Partition> awaitLed(LogState log) {
+        return routes.reconciler()
+                .open(log)
+                .map(Replica::partition)
+                .filter(Partition::awaitLeadership);
+    }
+
     /// The end offset that the leader of `log` has reported last; 0 without a leader.
     public long leaderEnd(LogState log) {
         return routes.leader(log)

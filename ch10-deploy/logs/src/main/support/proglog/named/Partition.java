@@ -1,5 +1,8 @@
 package proglog.named;
 
+import proglog.consensus.ConsensusStats.Role;
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
 import com.google.common.primitives.Longs;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +24,9 @@ import proglog.observability.Telemetry;
 /// This node's replica of a log, as Kafka's port uses it. Thread-safe.
 public final class Partition {
 
+    private static final Duration TAKEOVER = Duration.ofSeconds(5);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(5);
+
     private final ReplicatedLog log;
     private final ReplicaState state;
 
@@ -28,6 +34,8 @@ public final class Partition {
     private final IntPredicate allReadFormat;
     private final Traffic traffic;
     private final CommitLog metered;
+    private long takeoverTerm = -1; // guarded by this, as the next
+    private Deadline takeover = Deadline.never();
 
     /// Why a leader rejects a batch with a [Stamp].
     public enum Refusal {
@@ -35,7 +43,7 @@ public final class Partition {
         GAP("the producer's batch does not follow its last one"),
         /// The same producer has appended with a later epoch.
         OLD_EPOCH("the producer has a later epoch"),
-        /// The batch is not the producer's first, and the others may be in a deleted log.
+        /// The producer is unknown, and may still retry an earlier batch; see [FirstBatches].
         FORGOTTEN("the log does not remember the producer");
 
         private final String text;
@@ -169,6 +177,11 @@ public final class Partition {
         return settings().maxMessageBytes();
     }
 
+    /// The value of the topic's numeric setting `name`, which is not a limit of the retention.
+    public long setting(String name) {
+        return settings().number(name);
+    }
+
     /// Whether its topic has `message.timestamp.type=LogAppendTime`.
     public boolean usesAppendTime() {
         return settings().usesAppendTime();
@@ -203,9 +216,34 @@ public final class Partition {
         return state.times().bounds();
     }
 
+    /// Whether the log has a recent batch of `producer`.
+    public boolean remembers(long producer) {
+        return state.sequences().remembers(producer);
+    }
+
     /// The idempotent producers that have appended most recently.
     public List<ActiveProducer> producers() {
         return ActiveProducer.latestOf(state.sequences());
+    }
+
+    /// Whether this replica leads. One that has just been elected must first apply the entries of
+    /// earlier leaders; callers wait for that, but only for [#TAKEOVER] in each term.
+    boolean awaitLeadership() {
+        Consensus<?> raft = log.consensus();
+        BooleanSupplier isSettled =
+                () -> raft.leadership().isSelf() || raft.stats().role() != Role.LEADER;
+        if (!isSettled.getAsBoolean()) {
+            var _ = takeover(raft.stats().term()).poll(POLL_PERIOD, isSettled);
+        }
+        return raft.leadership().isSelf();
+    }
+
+    private synchronized Deadline takeover(long term) {
+        if (term != takeoverTerm) {
+            takeoverTerm = term;
+            takeover = Deadline.after(TAKEOVER);
+        }
+        return takeover;
     }
 
     /// Runs `watcher` when there may be more records or another leader. It must not block.

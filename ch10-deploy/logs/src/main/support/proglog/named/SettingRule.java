@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,18 +18,18 @@ import proglog.security.LogText;
 record SettingRule(String name, String defaultValue, Values values, String brokerName) {
 
     private static final String NEVER = String.valueOf(Long.MAX_VALUE);
-    private static final int MAX_BATCH_BYTES = 8 << 20;
-    private static final int MAX_VALUE_CHARACTERS = 100;
-    private static final String AS_SENT = "a batch keeps its producer's compression";
-    private static final String UNCHECKED = "timestamps are not compared with the node's clock";
-    private static final String UNTHROTTLED = "replication is not throttled";
+    private static final int MAX_BATCH_BYTES = 16 << 20;
+    private static final int MAX_VALUE_CHARACTERS = 1000;
 
     /// All settings, by name.
     static final List<SettingRule> ALL =
             List.of(
                     rule("cleanup.policy", "delete", policies(), "log.cleanup.policy"),
-                    fixed("compression.gzip.level", "INT", "-1", AS_SENT),
-                    fixed("compression.lz4.level", "INT", "9", AS_SENT),
+                    rule(
+                            "compression.gzip.level",
+                            "-1",
+                            oneOf("INT", "-1", "1", "2", "3", "4", "5", "6", "7", "8", "9")),
+                    rule("compression.lz4.level", "9", numbers("INT", 1, 17)),
                     rule(
                             "compression.type",
                             "producer",
@@ -40,7 +41,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                                     "snappy",
                                     "lz4",
                                     "zstd")),
-                    fixed("compression.zstd.level", "INT", "3", AS_SENT),
+                    rule("compression.zstd.level", "3", numbers("INT", -131_072, 22)),
                     rule(
                             "delete.retention.ms",
                             "86400000",
@@ -54,9 +55,9 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                     rule("file.delete.delay.ms", "60000", longs(0), "log.segment.delete.delay.ms"),
                     rule("flush.messages", "1", longs(1), "log.flush.interval.messages"),
                     rule("flush.ms", "0", longs(0), "log.flush.interval.ms"),
-                    fixed("follower.replication.throttled.replicas", "LIST", "", UNTHROTTLED),
+                    rule("follower.replication.throttled.replicas", "", replicas()),
                     rule("index.interval.bytes", "4096", ints(0), "log.index.interval.bytes"),
-                    fixed("leader.replication.throttled.replicas", "LIST", "", UNTHROTTLED),
+                    rule("leader.replication.throttled.replicas", "", replicas()),
                     rule("local.retention.bytes", "-2", longs(-2), "log.local.retention.bytes"),
                     rule("local.retention.ms", "-2", longs(-2), "log.local.retention.ms"),
                     rule(
@@ -72,17 +73,20 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                     rule(
                             "max.message.bytes",
                             String.valueOf(MAX_BATCH_BYTES),
-                            numbers("INT", 0, MAX_BATCH_BYTES),
+                            numbers("INT", 0, MAX_BATCH_BYTES)
+                                    .because(
+                                            "a batch is limited to 16 MiB, also in a topic without"
+                                                    + " this setting"),
                             "message.max.bytes"),
                     rule(
                             "message.timestamp.after.max.ms",
                             NEVER,
-                            oneOf("LONG", "3600000", NEVER).because(UNCHECKED),
+                            longs(0),
                             "log.message.timestamp.after.max.ms"),
                     rule(
                             "message.timestamp.before.max.ms",
                             NEVER,
-                            oneOf("LONG", NEVER).because(UNCHECKED),
+                            longs(0),
                             "log.message.timestamp.before.max.ms"),
                     rule(
                             "message.timestamp.type",
@@ -99,11 +103,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                             "0",
                             longs(0),
                             "log.cleaner.min.compaction.lag.ms"),
-                    rule(
-                            "min.insync.replicas",
-                            "2",
-                            oneOf("INT", "1", "2")
-                                    .because("two of three replicas acknowledge a record")),
+                    rule("min.insync.replicas", "2", ints(1)),
                     rule("preallocate", "false", booleans(), "log.preallocate"),
                     rule("remote.copy.lag.bytes", "-1", longs(-1), "log.remote.copy.lag.bytes"),
                     rule("remote.copy.lag.ms", "0", longs(-1), "log.remote.copy.lag.ms"),
@@ -128,7 +128,8 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                             "unclean.leader.election.enable",
                             "BOOLEAN",
                             "false",
-                            "Raft elects only a replica with all committed records"));
+                            "Raft elects only a replica with all committed records; proglog log"
+                                    + " recover makes another replica the leader"));
 
     /// The settings that Kafka 4 has removed. A topic describes one only if it was chosen.
     static final List<SettingRule> REMOVED =
@@ -139,7 +140,11 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                             "STRING",
                             "3.0-IV1",
                             "there is one record format"),
-                    fixed("message.timestamp.difference.max.ms", "LONG", NEVER, UNCHECKED));
+                    rule("message.timestamp.difference.max.ms", NEVER, longs(0)));
+
+    private static final Map<String, SettingRule> BY_NAME =
+            Stream.concat(ALL.stream(), REMOVED.stream())
+                    .collect(Collectors.toUnmodifiableMap(SettingRule::name, rule -> rule));
 
     /// @param type Kafka's name of their type
     /// @param expected describes them in a message
@@ -153,9 +158,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
 
     /// The rule for the setting `name`. Rejects an unknown name.
     static SettingRule of(String name) {
-        return Stream.concat(ALL.stream(), REMOVED.stream())
-                .filter(rule -> rule.name.equals(name))
-                .findAny()
+        return Optional.ofNullable(BY_NAME.get(name))
                 .orElseThrow(() ->
                         rejection(
                                 "a topic has no setting '%s'; docs/kafka.md lists the settings"
@@ -220,6 +223,21 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                                         .map(String::strip)
                                         .distinct()
                                         .collect(Collectors.joining(","))));
+    }
+
+    private static Values replicas() {
+        return new Values(
+                "LIST",
+                "'*' or a list such as '0:1,0:2', of at most %s characters"
+                        .formatted(MAX_VALUE_CHARACTERS),
+                text ->
+                        Optional.of(text)
+                                .filter(_ ->
+                                        text.equals("*")
+                                                || Stream.of(text.split(","))
+                                                        .allMatch(one ->
+                                                                one.strip()
+                                                                        .matches("(\\d+:\\d+)?"))));
     }
 
     private static Values ints(int least) {

@@ -14,9 +14,16 @@ import proglog.Bytes;
 /// @param latest the greatest timestamp in the batch
 public record Stamp(long producer, short epoch, int sequence, long latest) implements BatchHeader {
 
+    /// Whether the same producer has numbered this batch after `other`.
+    boolean isAfter(Stamp other) {
+        int distance = (sequence - other.sequence) & Integer.MAX_VALUE;
+        return epoch == other.epoch
+                ? distance > 0 && distance < Integer.MAX_VALUE / 2
+                : epoch > other.epoch;
+    }
+
     /// The batch of `envelopes`, which have no condition, with this stamp.
     public Batch on(List<Bytes> envelopes) {
-
         List<Bytes> stamped = new ArrayList<>(envelopes);
         stamped.set(0, BatchHeader.Codec.prepend(this, envelopes.getFirst()));
         return Batch.of(stamped);

@@ -17,11 +17,16 @@ record TopicSettings(LogState log) {
 
     private static final String AGE = "retention.ms";
     private static final String BYTES = "retention.bytes";
+    private static final List<String> TIMESTAMP_LIMITS =
+            List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
     /// The chosen value of a setting other than the retention, or else its default.
     String text(String name) {
-        return log.containsSettings(name)
-                ? log.getSettingsOrThrow(name)
+        if (log.containsSettings(name)) {
+            return log.getSettingsOrThrow(name);
+        }
+        return TIMESTAMP_LIMITS.contains(name)
+                ? text("message.timestamp.difference.max.ms") // Kafka 3's setting for both
                 : SettingRule.of(name).defaultValue();
     }
 

@@ -65,7 +65,6 @@ final class SequencesTest {
 
     @Test
     void takesABatchOnlyAfterTheOneBeforeItEvenIfThatIsInFlight() {
-        assertRefused(YOUNG, 0, 10, Refusal.GAP);
         var _ = propose(YOUNG, 0, 0);
         assertRefused(YOUNG, 0, 20, Refusal.GAP);
         var _ = propose(YOUNG, 0, 10);
@@ -90,7 +89,7 @@ final class SequencesTest {
         var _ = propose(YOUNG, 0, 0);
         proposals.getFirst().completeExceptionally(new LogUnavailableException("overloaded"));
 
-        assertRefused(YOUNG, 0, 10, Refusal.GAP);
+        assertRefused(YOUNG, 0, 10, Refusal.FORGOTTEN);
         assertThat(propose(YOUNG, 0, 0)).isNotDone();
     }
 
@@ -102,7 +101,7 @@ final class SequencesTest {
         assertThat(proposals).hasSize(1);
 
         term++;
-        assertRefused(YOUNG, 0, 10, Refusal.GAP);
+        assertRefused(YOUNG, 0, 10, Refusal.FORGOTTEN);
         assertThat(propose(YOUNG, 0, 0)).isNotDone();
     }
 
@@ -118,12 +117,27 @@ final class SequencesTest {
         assertRefused(YOUNG, 1, 10, Refusal.GAP);
         var _ = propose(YOUNG, 1, 0);
         assertRefused(YOUNG, 0, 10, Refusal.OLD_EPOCH);
+        assertRefused(YOUNG, 0, 0, Refusal.OLD_EPOCH);
     }
 
     @Test
-    void tellsAGapFromAProducerOfADeletedLog() {
-        assertRefused(YOUNG - (2L << Sequences.TIME_SHIFT), 0, 10, Refusal.FORGOTTEN);
-        assertRefused(YOUNG, 0, 10, Refusal.GAP);
+    void letsAnUnknownProducerBeginAnywhere() {
+        assertThat(propose(YOUNG - (2L << Sequences.TIME_SHIFT), 0, 10)).isNotDone();
+        assertThat(propose(YOUNG, 3, 10)).isNotDone();
+        assertRefused(YOUNG, 3, 30, Refusal.GAP);
+    }
+
+    @Test
+    void afterAnElectionAnUnknownProducerBeginsWithTheBatchThatItRetriesFirst() {
+        term++;
+        assertRefused(YOUNG, 0, 20, Refusal.FORGOTTEN);
+        assertRefused(YOUNG, 0, 30, Refusal.FORGOTTEN);
+
+        assertThat(propose(YOUNG, 0, 10)).isNotDone();
+        proposals.getLast().completeExceptionally(new LogUnavailableException("overloaded"));
+        assertRefused(YOUNG, 0, 20, Refusal.FORGOTTEN);
+
+        assertThat(propose(YOUNG, 0, 20)).as("the producer has given up 10").isNotDone();
     }
 
     @Test
@@ -167,9 +181,10 @@ final class SequencesTest {
         sequences.expire(millis);
         reload(LOG);
 
+        term++;
         assertThat(propose(YOUNG, 0, 500)).isNotDone();
         assertRefused(YOUNG, 0, 520, Refusal.GAP);
-        assertRefused(YOUNG + 1, 0, 10, Refusal.GAP);
+        assertRefused(YOUNG + 1, 0, 10, Refusal.FORGOTTEN);
     }
 
     @Test
@@ -189,8 +204,9 @@ final class SequencesTest {
         Recovery recovery = Recovery.newBuilder().setEpoch(900).setEnd(10).setMillis(5000).build();
         reload(LOG.toBuilder().addRecoveries(recovery).build());
 
+        term = 900;
         assertThat(propose(YOUNG + 1, 0, 30)).isNotDone();
-        assertRefused(6000L << Sequences.TIME_SHIFT, 0, 30, Refusal.GAP);
+        assertRefused(6000L << Sequences.TIME_SHIFT, 0, 30, Refusal.FORGOTTEN);
         assertThat(propose(YOUNG, 0, 200)).isNotDone();
         proposals.getLast().completeExceptionally(new LogUnavailableException("overloaded"));
         assertRefused(YOUNG, 0, 210, Refusal.GAP);

@@ -38,6 +38,11 @@ final class TopicSettingsTest {
         "cleanup.policy, ' Delete , compact', 'delete,compact'",
         "segment.ms, ' +01 ', 1",
         "retention.ms, 0, 0",
+        "max.message.bytes, 16777216, 16777216",
+        "min.insync.replicas, 3, 3",
+        "compression.zstd.level, 6, 6",
+        "message.timestamp.before.max.ms, 5, 5",
+        "leader.replication.throttled.replicas, '0:1, 1:2', '0:1, 1:2'",
         "message.format.version, 3.0-IV1, 3.0-IV1",
         "min.cleanable.dirty.ratio, 1, 1"
     })
@@ -54,9 +59,12 @@ final class TopicSettingsTest {
         "retention.ms, -2",
         "min.cleanable.dirty.ratio, NaN",
         "min.cleanable.dirty.ratio, 1.1",
-        "min.insync.replicas, 3",
-        "max.message.bytes, 8388609",
-        "message.timestamp.after.max.ms, 5",
+        "min.insync.replicas, 0",
+        "compression.gzip.level, 0",
+        "leader.replication.throttled.replicas, all",
+        "unclean.leader.election.enable, true",
+        "max.message.bytes, 16777217",
+        "message.timestamp.after.max.ms, -1",
         "remote.storage.enable, true",
         "colour, red"
     })

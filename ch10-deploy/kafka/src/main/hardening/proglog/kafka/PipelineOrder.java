@@ -1,0 +1,64 @@
+package proglog.kafka;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.protocol.Errors;
+import proglog.named.FirstBatches;
+import proglog.named.Partition;
+import proglog.named.Stamp;
+
+/// Applies [FirstBatches] to the batches on one connection, which can fail before they reach their
+/// log: when this node does not lead yet, for example. Not thread-safe.
+final class PipelineOrder {
+
+    // The retriable errors for which the node is to blame.
+    private static final Set<Errors> OURS =
+            EnumSet.of(
+                    Errors.NOT_LEADER_OR_FOLLOWER,
+                    Errors.REQUEST_TIMED_OUT,
+                    Errors.NOT_ENOUGH_REPLICAS,
+                    Errors.KAFKA_STORAGE_ERROR);
+
+    private final FirstBatches<Key> first = new FirstBatches<>();
+
+    private record Key(String topic, int partition, long producer) {}
+
+    /// The place of one batch in the order.
+    final class Place {
+
+        private final Optional<Stamp> stamp;
+        private final Key key;
+
+        private Place(String topic, int partition, Optional<Stamp> stamp) {
+            this.stamp = stamp;
+            this.key = new Key(topic, partition, stamp.map(Stamp::producer).orElse(-1L));
+        }
+
+        /// Rejects the batch if it could be stored before an earlier batch that will be retried.
+        void requireTurn(Partition partition) {
+            if (stamp.isPresent()
+                    && first.mayOvertake(key, stamp.get(), false)
+                    && !partition.remembers(key.producer())) {
+                throw Errors.NOT_ENOUGH_REPLICAS.exception(
+                        "an earlier batch of the producer has failed; retry the batches in order");
+            }
+        }
+
+        /// Notes that the log has the batch, and keeps later ones behind it.
+        void began() {
+            first.remove(key);
+        }
+
+        void failed(Errors error) {
+            if (OURS.contains(error)) {
+                stamp.ifPresent(batch -> first.failed(key, batch));
+            }
+        }
+    }
+
+    /// @param stamp empty unless the batch is of an idempotent producer
+    Place of(String topic, int partition, Optional<Stamp> stamp) {
+        return new Place(topic, partition, stamp);
+    }
+}

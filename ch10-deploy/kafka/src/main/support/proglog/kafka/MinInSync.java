@@ -1,0 +1,84 @@
+package proglog.kafka;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import proglog.Deadline;
+import proglog.consensus.CommandLog;
+import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusStats;
+import proglog.named.Partition;
+import proglog.named.Topics;
+import proglog.named.v1.LogState;
+
+/// A `min.insync.replicas` that asks for all three replicas of `log`. Raft commits with two, so a
+/// batch with `acks=all` waits for the third after its commit. Thread-safe.
+record MinInSync(Topics topics, LogState log, Partition partition) {
+
+    private static final int REPLICAS = 3;
+    private static final Duration POLL_PERIOD = Duration.ofMillis(1);
+    private static final Duration LONGEST_POLL_PERIOD = Duration.ofMillis(50);
+
+    // The nodes need a moment to report the replicas of a new log.
+    private static final Duration FIRST_REPORTS = Duration.ofSeconds(5);
+
+    /// Whether a majority is not enough. As in Kafka, the setting counts as at most the number of
+    /// replicas.
+    boolean exceedsMajority() {
+        return log.getCopiesCount() >= REPLICAS
+                && partition.setting("min.insync.replicas") >= REPLICAS;
+    }
+
+    /// Fails with `error` if the ISR is too small.
+    void require(Errors error) {
+        int inSync = topics.inSync(log).size();
+        long age = Math.abs(System.currentTimeMillis() - log.getCreatedMillis());
+        if (inSync < REPLICAS && age > FIRST_REPORTS.toMillis()) {
+            throw error.exception(
+                    "%s replicas of '%s' are in sync, and min.insync.replicas asks for %s; check them with proglog log describe, or lower that setting"
+                            .formatted(inSync, log.getName(), REPLICAS));
+        }
+    }
+
+    /// Completes `stored` once enough replicas have synced the committed record at `offset`, or
+    /// else with one of Kafka's errors. It does not block.
+    void watch(long offset, Deadline deadline, CompletableFuture<Long> stored) {
+        var _ =
+                stored.completeAsync(
+                        () -> await(offset, deadline),
+                        Thread.ofVirtual().name("min-insync")::start);
+    }
+
+    // Raft announces only what a majority has, so this polls.
+    private long await(long offset, Deadline deadline) {
+        Consensus<?> raft = partition.log().consensus();
+        CommandLog own = raft.commands().orElseThrow();
+        long index = Long.MAX_VALUE; // of the record's entry or a later one, once this disk has it
+        for (Duration pause = POLL_PERIOD; ; pause = longer(pause)) {
+            if (index == Long.MAX_VALUE && own.committedOffset() > offset) {
+                index = own.nextIndex() - 1;
+            }
+            if (1 + followersWith(index, raft.stats()) >= REPLICAS) {
+                return offset;
+            }
+            if (!raft.leadership().isSelf()) {
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
+            }
+            require(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+            if (!deadline.pause(pause)) {
+                throw Errors.REQUEST_TIMED_OUT.exception(
+                        "the batch is committed, but not yet on min.insync.replicas replicas");
+            }
+        }
+    }
+
+    private static Duration longer(Duration pause) {
+        return pause.compareTo(LONGEST_POLL_PERIOD) < 0 ? pause.plus(pause.dividedBy(4)) : pause;
+    }
+
+    private static long followersWith(long index, ConsensusStats stats) {
+        return stats.lag().values().stream()
+                .filter(lag -> stats.lastIndex() - lag >= index)
+                .count();
+    }
+}

@@ -1,0 +1,69 @@
+package proglog.kafka;
+
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import proglog.LogUnavailableException;
+import proglog.named.Partition;
+
+/// Writes the failure of one batch into its `response`, as one of Kafka's errors. Not thread-safe.
+record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place place) {
+
+    /// Runs `work`, and returns whether it has succeeded.
+    boolean attempt(Runnable work) {
+        ApiError error = KafkaErrors.ofPartition(work);
+        if (error.isFailure()) {
+            response.setErrorCode(error.error().code()).setErrorMessage(error.message());
+            place.failed(error.error());
+        }
+        return error.isSuccess();
+    }
+
+    /// The same for work on `partition`. If that rejects the batch although this node leads, as
+    /// with a full disk, the producer must not look for another leader.
+    boolean attempt(Partition partition, Runnable work) {
+        return attempt(() -> {
+            try {
+                work.run();
+            } catch (IllegalArgumentException rejection) {
+                throw errorOf(rejection).exception(rejection.getMessage());
+            } catch (LogUnavailableException failure) {
+                throw partition.log().consensus().leadership().isSelf()
+                        ? Errors.NOT_ENOUGH_REPLICAS.exception(failure.getMessage())
+                        : failure;
+            }
+        });
+    }
+
+    private static Errors errorOf(IllegalArgumentException rejection) {
+        return Partition.Refusal.of(rejection)
+                .map(refusal ->
+                        switch (refusal) {
+                            case GAP -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+                            case OLD_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
+                            case FORGOTTEN -> Errors.NOT_ENOUGH_REPLICAS; // all clients retry it
+                        })
+                .orElse(Errors.UNKNOWN_SERVER_ERROR);
+    }
+
+    /// Fails if a batch has failed. As in Kafka, a producer with `acks=0` learns of that only by
+    /// the closed connection.
+    static void requireStored(ProduceResponseData answer) {
+        for (TopicProduceResponse topic : answer.responses()) {
+            for (PartitionProduceResponse result : topic.partitionResponses()) {
+                if (result.errorCode() != Errors.NONE.code()) {
+                    ApiError error = new ApiError(result.errorCode(), result.errorMessage());
+                    throw new IllegalStateException(
+                            "a batch with acks=0 for partition %s of '%s' has failed, and the batches behind it are lost; use acks=all to receive such errors. %s: %s"
+                                    .formatted(
+                                            result.index(),
+                                            topic.name(),
+                                            error.error(),
+                                            error.messageWithFallback()));
+                }
+            }
+        }
+    }
+}
