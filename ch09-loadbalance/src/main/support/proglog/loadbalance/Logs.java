@@ -5,6 +5,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,9 +15,11 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.grpc.LogReplacedException;
+import proglog.grpc.NotPermittedException;
 import proglog.logs.v1.ConfigureLogRequest;
 import proglog.logs.v1.CreateLogRequest;
 import proglog.logs.v1.DeleteLogRequest;
@@ -39,11 +42,13 @@ import proglog.v1.GetServersResponse;
 
 /// Creates, describes, changes and deletes the named logs of a cluster. Thread-safe.
 ///
-/// Failed calls are retried for 30 seconds. An `IllegalArgumentException` says that there is no
-/// such log, or one already; an `IllegalStateException` says why the cluster cannot do it.
+/// Failed calls are retried for 30 seconds, and a creation for as long as it makes progress. An
+/// `IllegalArgumentException` says that there is no such log, or one already; an
+/// `IllegalStateException` says why the cluster cannot do it.
 public final class Logs {
 
     private static final String GROUPS = "kafka:groups";
+    private static final Duration STALL = Duration.ofSeconds(10);
 
     private final ManagedChannel channel;
     private final LogCalls calls;
@@ -90,8 +95,19 @@ public final class Logs {
                         .putAllSettings(settings)
                         .setRequestId(calls.newRequestId())
                         .build();
-        LogInfo log = calls.change(to(name, 0), LogsGrpc.getCreateLogMethod(), () -> request);
-        return open(settings.isEmpty() ? log : requireSettings(log));
+        LogInfo log =
+                new CreationWait(name, () -> list().getLogsList(), STALL)
+                        .await(() ->
+                                calls.change(
+                                        to(name, 0), LogsGrpc.getCreateLogMethod(), () -> request));
+        try {
+            return open(settings.isEmpty() ? log : requireSettings(log));
+        } catch (NotPermittedException | LogReplacedException rejected) {
+            throw rejected;
+        } catch (LogUnavailableException lost) { // which would say that nothing has happened
+            throw new OutcomeUnknownException(
+                    "'%s' is created, but: %s".formatted(name, lost.getMessage()), lost);
+        }
     }
 
     private static LogInfo requireSettings(LogInfo log) {
