@@ -1,17 +1,19 @@
 package proglog.console;
 
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
 import proglog.console.v1.GetSettingsRequest;
@@ -21,11 +23,16 @@ import proglog.console.v1.NodesGrpc;
 /// Requests the status and the settings of other nodes. Thread-safe.
 final class PeerStatusClient {
 
-    /// Enough for a node on a busy machine; a slower one is shown as gone.
-    private static final long TIMEOUT_MILLIS = 400;
+    /// A node that has responded so far gets longer: it may only be slow. One that is gone must not
+    /// hold up every poll.
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
+
+    private static final Duration TIMEOUT_IF_GONE = Duration.ofMillis(400);
+    private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(5);
 
     private final PeerNetwork network;
     private final ConsoleAddresses consoles;
+    private final Set<String> gone = ConcurrentHashMap.newKeySet();
 
     PeerStatusClient(PeerNetwork network, ConsoleAddresses consoles) {
         this.network = network;
@@ -44,6 +51,11 @@ final class PeerStatusClient {
         } catch (ExecutionException failure) {
             throw new IllegalStateException("a status request failed unexpectedly", failure);
         }
+        gone.clear();
+        nodes.stream()
+                .map(ClusterNode::name)
+                .filter(name -> !answers.containsKey(name))
+                .forEach(gone::add);
         answers.values().forEach(status -> consoles.add(status.console()));
         return answers;
     }
@@ -52,7 +64,7 @@ final class PeerStatusClient {
         try {
             return Optional.of(
                     StatusCodec.decode(
-                            stub(node)
+                            stub(node, gone.contains(node.name()) ? TIMEOUT_IF_GONE : TIMEOUT)
                                     .getStatus(
                                             GetStatusRequest.newBuilder()
                                                     .setConsole(consoles.self())
@@ -65,11 +77,12 @@ final class PeerStatusClient {
     /// The settings of `node`. Throws a [StatusRuntimeException] if it does not respond in time, or
     /// has a version that does not tell them.
     List<SettingView> settings(ClusterNode node) {
-        return StatusCodec.decode(stub(node).getSettings(GetSettingsRequest.getDefaultInstance()));
+        return StatusCodec.decode(
+                stub(node, SETTINGS_TIMEOUT).getSettings(GetSettingsRequest.getDefaultInstance()));
     }
 
-    private NodesGrpc.NodesBlockingStub stub(ClusterNode node) {
+    private NodesGrpc.NodesBlockingStub stub(ClusterNode node, Duration timeout) {
         return NodesGrpc.newBlockingStub(network.channel(node.raftAddress()))
-                .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+                .withDeadlineAfter(timeout);
     }
 }

@@ -19,7 +19,7 @@ import proglog.named.v1.Recovery;
 record Descriptions(Map<String, NodeStatuses.Answer> answers) {
 
     static Descriptions ask(NodeStatuses reports) {
-        return new Descriptions(reports.askAll());
+        return new Descriptions(reports.askAllThatAreUp());
     }
 
     /// Sorted by name.

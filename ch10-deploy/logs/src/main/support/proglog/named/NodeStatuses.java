@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
@@ -30,6 +29,8 @@ import proglog.named.v1.ReportRequest;
 /// far as this node can tell. Thread-safe.
 final class NodeStatuses {
 
+    private static final Duration DETAILED = Duration.ofSeconds(1); // a user waits for that report
+
     private final String self;
     private final Consensus<?> cluster;
     private final PeerNetwork network;
@@ -46,7 +47,12 @@ final class NodeStatuses {
     private record Heard(NodeReport report, long askedNanos) {}
 
     /// A node's response: a report, or else why there is none.
-    record Answer(Optional<NodeReport> report, Status status) {}
+    record Answer(Optional<NodeReport> report, Status status) {
+
+        boolean isLate() {
+            return status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+        }
+    }
 
     /// @param cluster the consensus of the default log, in which all nodes vote
     /// @param patience how long a node may fail to respond before it counts as down
@@ -85,7 +91,26 @@ final class NodeStatuses {
         return answers;
     }
 
+    /// Like [#askAll], but a late node gets more time if it still responds to the polls.
+    Map<String, Answer> askAllThatAreUp() {
+        Map<String, Answer> answers = askAll();
+        Map<String, CompletableFuture<Answer>> late = new TreeMap<>();
+        answers.forEach((name, answer) -> {
+            if (answer.isLate() && latest.containsKey(name)) {
+                node(name)
+                        .ifPresent(
+                                node -> late.put(name, ask(node, true, patience.plus(DETAILED))));
+            }
+        });
+        late.forEach((name, answer) -> answers.put(name, answer.join()));
+        return answers;
+    }
+
     private CompletableFuture<Answer> ask(ClusterNode node, boolean isDetailed) {
+        return ask(node, isDetailed, isDetailed ? DETAILED : patience);
+    }
+
+    private CompletableFuture<Answer> ask(ClusterNode node, boolean isDetailed, Duration timeout) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         long askedNanos = System.nanoTime();
         StreamObserver<NodeReport> listener =
@@ -115,13 +140,11 @@ final class NodeStatuses {
             listener.onNext(own.apply(isDetailed));
             return answer;
         }
-        // A user waits for a detailed report. Cancelling a client's call must not cancel this
-        // request.
-        long nanos = isDetailed ? TimeUnit.SECONDS.toNanos(1) : patience.toNanos();
+        // Cancelling a client's call must not cancel this request.
         Context.ROOT.run(() ->
                 NodesGrpc.newStub(network.channel(node.raftAddress()))
                         .withExecutor(Runnable::run)
-                        .withDeadlineAfter(nanos, TimeUnit.NANOSECONDS)
+                        .withDeadlineAfter(timeout)
                         .report(
                                 ReportRequest.newBuilder().setIsDetailed(isDetailed).build(),
                                 listener));

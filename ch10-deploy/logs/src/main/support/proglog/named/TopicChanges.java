@@ -64,6 +64,11 @@ record TopicChanges(Routes routes) {
                                 "%s is of an earlier version, or still starting: upgrade all nodes first"
                                         .formatted(name));
                     }
+                    if (answer.isLate()) { // which the client retries
+                        throw new LogUnavailableException(
+                                "%s has not said yet whether it is upgraded: until the cluster has had a named log, all nodes must be up for this"
+                                        .formatted(name));
+                    }
                     if (answer.report().isEmpty()) {
                         throw Placement.refusal(
                                 "%s does not say whether it is upgraded: until the cluster has had a named log, all nodes must be up for this"
