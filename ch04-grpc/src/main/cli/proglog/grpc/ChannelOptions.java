@@ -58,13 +58,18 @@ public class ChannelOptions implements LogConnection.Options {
 
     @Override
     public LogConnection connect() throws IOException {
-        return new SingleServer(open());
+        return connect(address, open());
     }
 
     /// Connects to the server at `address`, and sends `headers` with every call.
     public static LogConnection connect(
             String address, ChannelCredentials credentials, List<String> headers) {
-        return new SingleServer(open(channelTo(address, credentials), headers));
+        return connect(address, open(channelTo(address, credentials), headers));
+    }
+
+    private static LogConnection connect(String address, ManagedChannel channel) {
+        WaitNotice.waitFor(address, channel);
+        return new SingleServer(channel);
     }
 
     private static ManagedChannel open(ManagedChannelBuilder<?> builder, List<String> headers) {

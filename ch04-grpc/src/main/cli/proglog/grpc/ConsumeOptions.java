@@ -168,19 +168,24 @@ public final class ConsumeOptions {
         long end = follows ? Long.MAX_VALUE : there.next();
         try {
             long position = first;
+            output.awaitRecords();
             while (position < end && !output.isComplete()) {
                 LogRecord record = cursor.next();
                 position = record.offset() + 1; // a compacted log has gaps
                 output.print(shown.apply(record), OptionalInt.empty());
                 if (!cursor.isReady()) {
                     output.flush();
+                    WaitNotice.waitFor("the position to be saved");
                     written.run();
+                    output.awaitRecords();
                 }
             }
         } finally {
             output.flush();
         }
+        WaitNotice.waitFor("the position to be saved");
         written.run();
+        WaitNotice.end();
     }
 
     /// Prints to `out`, for a caller that reads the records itself.
@@ -205,6 +210,7 @@ public final class ConsumeOptions {
 
         /// Prints `record` unless it is too old. Only the record of a topic has a `partition`.
         public void print(ShownRecord record, OptionalInt partition) throws IOException {
+            WaitNotice.end();
             if (!record.record().appendedAt().isBefore(since)) {
                 printer.print(nullAs.map(record::withNullAs).orElse(record), partition);
                 printed++;
@@ -218,7 +224,17 @@ public final class ConsumeOptions {
 
         /// Writes buffered output.
         public void flush() throws IOException {
+            WaitNotice.end();
             printer.flush();
+        }
+
+        /// The caller is about to wait for the next record.
+        public void awaitRecords() {
+            if (follows) {
+                WaitNotice.idleUntil("new records");
+            } else {
+                WaitNotice.waitFor("the next record");
+            }
         }
     }
 

@@ -29,7 +29,9 @@ public final class LogClient {
 
     /// Runs the command line in plaintext and ends the process with its exit code.
     public static void main(String... arguments) {
-        System.exit(commandLine(ChannelOptions::new, Terminal.system()).execute(arguments));
+        System.exit(
+                WaitNotice.during(() ->
+                        commandLine(ChannelOptions::new, Terminal.system()).execute(arguments)));
     }
 
     /// The commands, also for use below a larger one. Each connects as its `channels` say.
@@ -46,6 +48,7 @@ public final class LogClient {
     }
 
     private static int explain(Exception failure, CommandLine command, ParseResult parsed) {
+        WaitNotice.end();
         command.getErr().println(VisibleText.line("proglog: " + failure.getMessage()));
         return exitCode(failure);
     }

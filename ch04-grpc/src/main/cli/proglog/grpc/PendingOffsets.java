@@ -7,6 +7,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
@@ -17,6 +18,7 @@ import proglog.grpc.LogConnection.Appended;
 final class PendingOffsets {
 
     private static final int AHEAD = 64 * 1024;
+    private static final long CHECK_MILLIS = 250;
 
     private record Receipt(CompletableFuture<Appended> offsets, long bytes) {}
 
@@ -92,13 +94,15 @@ final class PendingOffsets {
             throws IOException, InterruptedException {
         Optional<Exception> failure = Optional.empty();
         boolean awaitsEnd = true;
-        Receipt next = waiting.take();
+        Receipt next = take();
         while (!next.equals(end)) {
             try {
                 if (!next.offsets().isDone()) {
                     printer.flush();
+                    WaitNotice.waitFor("an acknowledgement");
                 }
                 Appended appended = next.offsets().get();
+                WaitNotice.end();
                 OffsetRange offsets = appended.offsets();
                 printer.print(appended.partition(), offsets);
                 progress.add(offsets.size(), next.bytes());
@@ -111,11 +115,29 @@ final class PendingOffsets {
             if (waiting.isEmpty()) {
                 printer.flush(); // the next line may not come for hours
             }
-            next = awaitsEnd ? waiting.take() : Optional.ofNullable(waiting.poll()).orElse(end);
+            next = awaitsEnd ? take() : Optional.ofNullable(waiting.poll()).orElse(end);
         }
         if (failure.isPresent()) {
             raise(failure.get());
         }
+    }
+
+    // The sending thread waits either for its input or, in a send, for the server.
+    private Receipt take() throws InterruptedException {
+        Receipt next = waiting.poll(CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        while (next == null) {
+            if (isSending()) {
+                WaitNotice.waitFor("the server to accept records");
+            } else {
+                WaitNotice.end();
+            }
+            next = waiting.poll(CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        return next;
+    }
+
+    private synchronized boolean isSending() {
+        return isSending;
     }
 
     /// How many records were appended before the first that was not. For the printing thread.

@@ -12,6 +12,10 @@ public final class Reasons {
     /// gRPC's text when the server closed a connection on which it had sent nothing.
     private static final String CLOSED = "Network closed for unknown reason";
 
+    /// What gRPC says about a server of another protocol, with TLS and without.
+    private static final Pattern OTHER_PROTOCOL =
+            Pattern.compile("^Failed ALPN negotiation|First received frame was not SETTINGS");
+
     /// What Netty's native transport puts before the system's own words.
     private static final Pattern SYSTEM_CALL =
             Pattern.compile("^\\w+\\(\\.\\.\\) failed( with error\\(-?\\d+\\))?: ");
@@ -23,6 +27,13 @@ public final class Reasons {
         String description = status.getDescription();
         if (CLOSED.equals(description)) {
             return "the server closed the connection without a response: it may require TLS";
+        }
+        String broken = cause(status).orElse("");
+        if (broken.contains("not an SSL/TLS record")) {
+            return "the server does not speak TLS on this port";
+        }
+        if (OTHER_PROTOCOL.matcher(description + broken).find()) {
+            return "the server does not speak gRPC on this port";
         }
         return cause(status)
                 .map(cause -> "the connection failed: " + cause)

@@ -18,6 +18,15 @@ final class ReasonsTest {
     }
 
     @Test
+    void nameAServerOfAnotherProtocol() {
+        Status status =
+                Status.UNAVAILABLE.withDescription(
+                        "Failed ALPN negotiation: Unable to find compatible protocol");
+
+        assertThat(Reasons.of(status)).isEqualTo("the server does not speak gRPC on this port");
+    }
+
+    @Test
     void areTheCodeWithoutADescription() {
         assertThat(Reasons.of(Status.UNKNOWN)).isEqualTo("UNKNOWN");
     }

@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import io.grpc.Channel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -98,11 +99,12 @@ public final class BackupCommand extends ClientCommand {
 
     @Override
     int run(ClusterConnection cluster) throws IOException {
+        Channel channel = BackupProgress.shownFor(channel(cluster));
         if (isToOutput()) {
-            String summary = Backup.write(channel(cluster), context.terminal().out());
+            String summary = Backup.write(channel, context.terminal().out());
             return print(command.commandLine().getErr(), summary);
         }
-        return print(out(), Backup.write(channel(cluster), target.orElseThrow()));
+        return print(out(), Backup.write(channel, target.orElseThrow()));
     }
 
     private static int print(PrintWriter reader, String summary) {

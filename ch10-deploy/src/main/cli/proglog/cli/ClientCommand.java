@@ -3,14 +3,25 @@ package proglog.cli;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
 import proglog.VisibleText;
+import proglog.grpc.WaitNotice;
+import proglog.loadbalance.Logs;
+import proglog.logs.v1.ListLogsResponse;
 
 /// Base class of the commands that only a cluster serves.
 abstract class ClientCommand implements Callable<Integer> {
+
+    private static final Duration CONFIRMATION = Duration.ofSeconds(30);
+    private static final Duration PERIOD = Duration.ofMillis(200);
 
     @Mixin private final ServerOptions server;
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -38,8 +49,46 @@ abstract class ClientCommand implements Callable<Integer> {
         return server.withHeaders(cluster.channel());
     }
 
+    /// Standard output. It ends the command's wait, since a write may block on the reader.
     PrintWriter out() {
+        WaitNotice.end();
         return spec.commandLine().getOut();
+    }
+
+    /// Waits for `what`, which `request` asks for. A failure says whether the work may go on, and
+    /// if so, that the command `check` shows the result.
+    static <T> T change(String what, String check, Supplier<T> request) {
+        WaitNotice.waitFor(what);
+        try {
+            return request.get();
+        } catch (OutcomeUnknownException unknown) {
+            throw new OutcomeUnknownException(
+                    "%s; the cluster may still complete %s, see ./proglog %s"
+                            .formatted(unknown.getMessage(), what, check),
+                    unknown);
+        } catch (LogUnavailableException unavailable) {
+            throw unavailable.getClass() == LogUnavailableException.class // not a rejection
+                    ? new LogUnavailableException(
+                            "%s has not begun: %s".formatted(what, unavailable.getMessage()),
+                            unavailable)
+                    : unavailable;
+        }
+    }
+
+    /// The logs, as a majority of the nodes has confirmed them. A slow majority is waited for.
+    static ListLogsResponse confirmedLogs(Logs logs) throws IOException {
+        Deadline deadline = Deadline.after(CONFIRMATION);
+        ListLogsResponse all = logs.list();
+        while (all.getIsStale()) {
+            WaitNotice.waitFor("a majority of the nodes to confirm the list of logs");
+            if (!deadline.pause(PERIOD)) {
+                throw new IOException(
+                        "the logs cannot be listed without a majority of the nodes, so nothing was"
+                                + " changed: start the missing nodes");
+            }
+            all = logs.list();
+        }
+        return all;
     }
 
     /// Tells the user something beside the result, on standard error.

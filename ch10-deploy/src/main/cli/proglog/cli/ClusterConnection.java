@@ -2,12 +2,14 @@ package proglog.cli;
 
 import io.grpc.Channel;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.grpc.LogConnection;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.Producer;
 import proglog.loadbalance.Proglog;
 import proglog.named.Partition;
@@ -32,6 +34,11 @@ record ClusterConnection(Proglog client, Proglog cluster) implements LogConnecti
             close();
             throw failure;
         }
+    }
+
+    /// While the command waits, its notices say how many partitions of `log`'s topic have a leader.
+    void watch(String log) {
+        WaitNotice.explainBy(new ClusterDiagnosis(cluster.channel(), Optional.of(log))::find);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
+import proglog.grpc.WaitNotice;
 
 /// Prevents two commands from starting or stopping nodes of a local cluster at the same time. Not
 /// thread-safe; the operating system releases the lock when the process ends.
@@ -30,6 +31,7 @@ final class ClusterLock implements AutoCloseable {
                 err.println(
                         "waiting for another ./proglog command to finish in " + directory.path());
                 err.flush();
+                WaitNotice.waitFor("the other command");
                 var _ = channel.lock();
             }
             return new ClusterLock(channel);

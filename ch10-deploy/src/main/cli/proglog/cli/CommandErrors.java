@@ -3,6 +3,7 @@ package proglog.cli;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -16,6 +17,7 @@ import proglog.agent.Spelling;
 import proglog.agent.StartFailure;
 import proglog.grpc.Failures;
 import proglog.grpc.LogClient;
+import proglog.grpc.WaitNotice;
 
 /// Reports a failed command: one line on standard error, and an exit code for scripts. Immutable.
 ///
@@ -30,12 +32,23 @@ import proglog.grpc.LogClient;
 /// | 6 | the log is corrupt |
 final class CommandErrors implements IExecutionExceptionHandler, IParameterExceptionHandler {
 
+    // gRPC's words, which give the time of the last attempt only, and internal details.
+    private static final Pattern TIMEOUT =
+            Pattern.compile(
+                    "(Deadline \\w+ was exceeded|\\w+ deadline exceeded after|ClientCall started"
+                            + " after)[^;]*");
+
     @Override
     public int handleExecutionException(
             Exception failure, CommandLine command, ParseResult parsed) {
         Exception known =
                 failure instanceof StatusRuntimeException answer ? Failures.of(answer) : failure;
-        command.getErr().println("proglog: " + VisibleText.line(StartFailure.reason(known)));
+        WaitNotice.end();
+        String reason =
+                ConnectionAdvice.addTo(
+                        TIMEOUT.matcher(StartFailure.reason(known))
+                                .replaceFirst("the server did not respond in time"));
+        command.getErr().println("proglog: " + VisibleText.line(reason));
         return LogClient.exitCode(
                 known instanceof LostPositionException lost ? lost.reason() : known);
     }

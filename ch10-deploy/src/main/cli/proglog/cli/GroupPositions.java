@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import proglog.OffsetRange;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.ConsumerOffsets;
@@ -20,9 +21,17 @@ final class GroupPositions {
     private GroupPositions() {}
 
     /// Those that the client may see, by group; empty if there are none.
-    static Optional<Table> of(Proglog cluster) {
+    ///
+    /// @param omission is told about logs whose positions are left out
+    static Optional<Table> of(Proglog cluster, Consumer<String> omission) {
         List<List<String>> rows = new ArrayList<>();
         for (LogInfo log : logs(cluster)) {
+            if (log.getLeader().isEmpty()) {
+                omission.accept(
+                        "the groups' positions in '%s' are left out: it has no leader"
+                                .formatted(log.getName()));
+                continue;
+            }
             positions(cluster, log)
                     .forEach((name, position) -> {
                         if (name.startsWith(PREFIX)) {
@@ -51,9 +60,7 @@ final class GroupPositions {
                     all.getHidden() > 0
                             || all.getLogsList().stream()
                                     .anyMatch(log -> log.getName().equals("kafka:groups"));
-            return mayHaveGroups
-                    ? all.getLogsList().stream().filter(log -> !log.getLeader().isEmpty()).toList()
-                    : List.of();
+            return mayHaveGroups ? all.getLogsList() : List.of();
         } catch (IllegalStateException
                 | NotPermittedException _) { // a server of an earlier version
             return List.of();

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import proglog.Deadline;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Setting;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.Relocation;
+import proglog.grpc.WaitNotice;
 import proglog.named.StoppedLogs;
 import proglog.storage.DurableFiles;
 
@@ -60,7 +62,7 @@ final class LocalCluster {
             for (LocalNode node : nodes) {
                 started.add(RunningNode.start(node, launcher));
             }
-            Optional<String> leader = await(started, probe);
+            Optional<String> leader = await(started, probe, "is stopped again");
             if (leader.isPresent()) {
                 ReadyWait.await(nodes, err);
             }
@@ -76,7 +78,7 @@ final class LocalCluster {
     /// Waits until the nodes that run already know their leader: a process may run and not serve.
     void awaitRunning() throws IOException, InterruptedException {
         try (ClusterProbe probe = ClusterProbe.open(directory)) {
-            var _ = await(RunningNode.findAll(directory.nodes(plan)), probe);
+            var _ = await(RunningNode.findAll(directory.nodes(plan)), probe, "keeps trying");
         }
     }
 
@@ -92,24 +94,30 @@ final class LocalCluster {
         Files.delete(directory.moving());
     }
 
-    private Optional<String> await(List<RunningNode> started, ClusterProbe probe)
+    private Optional<String> await(List<RunningNode> started, ClusterProbe probe, String afterwards)
             throws IOException, InterruptedException {
         boolean canAgree = RunningNode.findAll(directory.nodes(plan)).size() * 2 > plan.nodes();
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+
         Optional<String> leader = Optional.empty();
         for (RunningNode each : started) {
+            WaitNotice.waitFor(
+                    each.node().name() + (canAgree ? " to join the cluster" : " to start"));
+            WaitNotice.explainBy(
+                    _ -> ReadyWait.problem(each.node(), Duration.ofMillis(400)).orElse(""));
+            Deadline end = Deadline.after(TIMEOUT); // each node that joins is progress
             leader = Optional.empty();
-            while (leader.isEmpty() && canAgree) {
+            while (canAgree ? leader.isEmpty() : !ReadyWait.responds(each.node())) {
                 if (each.process().awaitExit(PERIOD)) {
                     throw ended(each);
                 }
-                leader = probe.leader(each.node(), plan.nodes());
-                if (leader.isEmpty() && System.nanoTime() > end) {
+                leader = canAgree ? probe.leader(each.node(), plan.nodes()) : Optional.empty();
+                if (leader.isEmpty() && end.hasPassed()) {
                     throw new IOException(
-                            "%s did not join the cluster within %s s; see %s"
+                            "%s did not join the cluster within %s s, and %s; see %s"
                                     .formatted(
                                             each.node().name(),
                                             TIMEOUT.toSeconds(),
+                                            afterwards,
                                             each.node().log()));
                 }
             }
@@ -132,7 +140,9 @@ final class LocalCluster {
     static void stop(List<RunningNode> running, PrintWriter err)
             throws IOException, InterruptedException {
         running.forEach(node -> node.process().terminate());
+        WaitNotice.explainBy(_ -> "");
         for (RunningNode each : running) {
+            WaitNotice.waitFor(each.node().name() + " to stop");
             if (each.awaitStop()) {
                 err.println(each.node().name() + " did not stop in time and was killed");
             }

@@ -61,15 +61,21 @@ class LogOptions extends ServerOptions {
             throw new IllegalArgumentException("use either --log or --topic");
         }
         ClusterConnection cluster = super.cluster();
+        log.or(() -> topic).ifPresent(cluster::watch);
         if (log.isEmpty()) {
             return cluster;
         }
         ClusterConnection named = cluster.named(log.get());
-        Partitions.of(cluster.channel(), log.get())
-                .ifPresent(all ->
-                        command.commandLine()
-                                .getErr()
-                                .println("proglog: " + all.notice(forOtherPartitions())));
+        try {
+            Partitions.of(cluster.cluster().logs(), log.get())
+                    .ifPresent(all ->
+                            command.commandLine()
+                                    .getErr()
+                                    .println("proglog: " + all.notice(forOtherPartitions())));
+        } catch (RuntimeException failure) {
+            cluster.close();
+            throw failure;
+        }
         return named;
     }
 

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.logging.LogManager;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
@@ -14,6 +15,7 @@ import proglog.agent.Version;
 import proglog.grpc.CommandLines;
 import proglog.grpc.HealthCommand;
 import proglog.grpc.ProduceCommand;
+import proglog.grpc.WaitNotice;
 import proglog.named.StoppedLogs;
 import proglog.security.CertsCommand;
 import proglog.storage.LogCommand;
@@ -48,13 +50,16 @@ public final class Main {
 
     /// Runs one command and exits with its exit code.
     public static void main(String... arguments) {
-        if (arguments.length > 0 && !arguments[0].equals("serve")) {
+        boolean isNode = arguments.length > 0 && arguments[0].equals("serve");
+        if (arguments.length > 0 && !isNode) {
             // Standard output is for records. Commands report errors themselves.
             System.setProperty("slf4j.internal.verbosity", "WARN");
             System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
             LogManager.getLogManager().reset(); // gRPC logs there, and so does Netty without SLF4J
         }
-        System.exit(commandLine(CommandContext.system(), List.of(arguments)).execute(arguments));
+        IntSupplier command =
+                () -> commandLine(CommandContext.system(), List.of(arguments)).execute(arguments);
+        System.exit(isNode ? command.getAsInt() : WaitNotice.during(command));
     }
 
     /// Prints the version for `--version`.

@@ -13,6 +13,7 @@ import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
 import proglog.StandardOutput;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.ListLogsResponse;
@@ -45,7 +46,7 @@ import proglog.logs.v1.LogInfo;
 final class MoveCommand extends ClientCommand {
 
     private static final Duration PERIOD = Duration.ofMillis(200);
-    private static final Duration NOTE_PERIOD = Duration.ofSeconds(5);
+
     private static final Duration PATIENCE = Duration.ofMinutes(30); // a snapshot shows no progress
     private static final Duration WITHOUT_LEADER = Duration.ofMinutes(1);
 
@@ -78,7 +79,9 @@ final class MoveCommand extends ClientCommand {
         Logs logs = cluster.cluster().logs();
         List<LogInfo> asked =
                 names.isEmpty() ? all(logs) : names.stream().map(logs::describe).toList();
-        Partitions.leftOutBy(cluster.channel(), names).forEach(this::note);
+        if (!names.isEmpty()) {
+            Partitions.leftOutBy(logs.list(), names).forEach(this::note);
+        }
         List<LogInfo> there = asked.stream().filter(this::hasCopy).toList();
         if (there.isEmpty()) {
             note(
@@ -87,7 +90,14 @@ final class MoveCommand extends ClientCommand {
                                     from, names.isEmpty() ? "any log" : String.join(", ", names)));
         }
         for (LogInfo log : there) {
-            LogInfo moved = await(logs, logs.move(log.getName(), from, to));
+            String name = log.getName();
+            LogInfo moved =
+                    await(
+                            logs,
+                            change(
+                                    "the move of '%s'".formatted(name),
+                                    "log describe " + name,
+                                    () -> logs.move(name, from, to)));
             out().println(
                             "%s is on %s"
                                     .formatted(
@@ -101,12 +111,7 @@ final class MoveCommand extends ClientCommand {
     }
 
     private static List<LogInfo> all(Logs logs) throws IOException {
-        ListLogsResponse all = logs.list();
-        if (all.getIsStale()) {
-            throw new IOException(
-                    "the logs cannot be listed without a majority of the nodes: start"
-                            + " the missing nodes");
-        }
+        ListLogsResponse all = confirmedLogs(logs);
         if (all.getHidden() > 0) {
             throw new IOException(
                     "the client has no permission on %s of the logs: name the logs to move"
@@ -124,16 +129,16 @@ final class MoveCommand extends ClientCommand {
         Deadline progress = Deadline.after(PATIENCE);
         Deadline leader = Deadline.after(WITHOUT_LEADER);
         Deadline target = Deadline.after(WITHOUT_LEADER);
-        Deadline nextNote = Deadline.after(NOTE_PERIOD);
+
         while (hasCopy(log)) {
             if (!progress.pause(PERIOD) || leader.hasPassed()) {
                 throw new OutcomeUnknownException(
-                        "the move of '%1$s' has begun, but %2$s; see ./proglog log describe %1$s"
+                        "the move of '%1$s' goes on, but %2$s; see ./proglog log describe %1$s"
                                 .formatted(
                                         log.getName(),
                                         leader.hasPassed()
                                                 ? "the log has no leader"
-                                                : "makes no progress"));
+                                                : "it makes no progress"));
             }
             requireUnderWay(log, target);
             target = downTarget(log).isPresent() ? target : Deadline.after(WITHOUT_LEADER);
@@ -141,12 +146,13 @@ final class MoveCommand extends ClientCommand {
             log = describe(logs, log.getName());
             progress = copied(log) == before ? progress : Deadline.after(PATIENCE);
             leader = log.getLeader().isEmpty() ? leader : Deadline.after(WITHOUT_LEADER);
-            if (nextNote.hasPassed()) {
-                nextNote = Deadline.after(NOTE_PERIOD);
-                note(
-                        "%s: the new replica is at offset %s of %s"
-                                .formatted(log.getName(), copied(log), log.getNext()));
-            }
+            String state =
+                    downTarget(log)
+                            .map(node -> node + " is down")
+                            .orElse(
+                                    "the new replica is at offset %s of %s"
+                                            .formatted(copied(log), log.getNext()));
+            WaitNotice.explainBy(_ -> state);
         }
         return log;
     }
@@ -181,7 +187,7 @@ final class MoveCommand extends ClientCommand {
             return logs.describe(name);
         } catch (CommitLogException failure) {
             throw new OutcomeUnknownException(
-                    "the move of '%s' has begun, but: %s".formatted(name, failure.getMessage()),
+                    "the move of '%s' goes on, but: %s".formatted(name, failure.getMessage()),
                     failure);
         }
     }

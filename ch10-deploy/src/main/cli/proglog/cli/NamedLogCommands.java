@@ -11,6 +11,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import proglog.LogUnavailableException;
 import proglog.StandardOutput;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Logs;
@@ -51,12 +52,6 @@ final class NamedLogCommands {
                 .addSubcommand(new Recover(context));
     }
 
-    private static List<LogInfo> partitionsOf(String topic, Logs logs) {
-        return logs.list().getLogsList().stream()
-                .filter(log -> Topics.ofLog(log.getName()).equals(topic))
-                .toList();
-    }
-
     private abstract static class OfOneLog extends ClientCommand {
 
         @Parameters(paramLabel = "<name>", description = "The name of the log.")
@@ -78,9 +73,10 @@ final class NamedLogCommands {
 
         @Override
         final int run(ClusterConnection cluster) throws IOException {
+            cluster.watch(name);
             try {
                 if (isOfOnePartition()) {
-                    Partitions.of(cluster.channel(), name)
+                    Partitions.of(cluster.cluster().logs(), name)
                             .ifPresent(all ->
                                     note(all.notice("run the command once for each partition")));
                 }
@@ -134,17 +130,30 @@ final class NamedLogCommands {
         @Override
         void run(Logs logs, String log) {
             try {
-                var _ = logs.create(log, options.retention(), partitions, options.settings());
+                var _ =
+                        change(
+                                "the creation of '%s'".formatted(log),
+                                "log list",
+                                () ->
+                                        logs.create(
+                                                log,
+                                                options.retention(),
+                                                partitions,
+                                                options.settings()));
             } catch (IllegalArgumentException refused) {
                 if (!mayExist
                         || Status.fromThrowable(refused).getCode() != Status.Code.ALREADY_EXISTS) {
                     throw refused;
                 }
             }
-            if (partitions == 1) {
-                LogTables.print(logs.describe(log), out());
-            } else {
-                LogTables.list(partitionsOf(Topics.ofLog(log), logs)).print(out());
+            try {
+                if (partitions == 1) {
+                    LogTables.print(logs.describe(log), out());
+                } else {
+                    LogTables.list(Partitions.in(logs.list(), Topics.ofLog(log))).print(out());
+                }
+            } catch (LogUnavailableException lost) {
+                note("'%s' exists, but cannot be described: %s".formatted(log, lost.getMessage()));
             }
         }
     }
@@ -238,7 +247,13 @@ final class NamedLogCommands {
                         "say what to change: --config, --delete-config, --retain-bytes or"
                                 + " --retain-age");
             }
-            LogInfo changed = logs.configure(log, options.retention(), options.settings(), deleted);
+            LogInfo changed =
+                    change(
+                            "the change of '%s'".formatted(log),
+                            "log describe " + log,
+                            () ->
+                                    logs.configure(
+                                            log, options.retention(), options.settings(), deleted));
             out().println("%s keeps %s".formatted(log, LogTables.kept(changed)));
             if (namesSettings) {
                 LogTables.settings(changed).forEach(out()::println);
@@ -277,28 +292,35 @@ final class NamedLogCommands {
                     throw new IllegalArgumentException(
                             "--discard-group-offsets is only for " + GROUPS);
                 }
-                logs.discardGroupOffsets();
-                out().println("deleted " + log);
+                delete(log, logs::discardGroupOffsets);
                 return;
             }
-            List<LogInfo> partitions = partitionsOf(log, logs);
+            List<LogInfo> partitions = Partitions.in(confirmedLogs(logs), log);
             if (!isConfirmed && !log.equals(GROUPS)) { // which is rejected with or without --yes
-                requireEmpty(logs.describe(log));
+                if (partitions.isEmpty()) {
+                    requireEmpty(logs.describe(log)); // says why the list lacks it
+                }
                 for (LogInfo partition : partitions) {
                     requireEmpty(partition);
                 }
             }
-            logs.delete(log);
-            out().println("deleted " + log);
+            delete(log, () -> logs.delete(log));
             partitions.forEach(partition -> LogTables.survivors(partition).ifPresent(this::note));
         }
 
+        private void delete(String log, Runnable request) {
+            String deleted =
+                    change(
+                            "the deletion of '%s'".formatted(log),
+                            "log list",
+                            () -> {
+                                request.run();
+                                return log;
+                            });
+            out().println("deleted " + deleted);
+        }
+
         private static void requireEmpty(LogInfo log) throws IOException {
-            if (log.getIsStale()) {
-                throw new IOException(
-                        "the partitions of '%s' cannot be listed without a majority of the nodes: start the missing nodes"
-                                .formatted(log.getName()));
-            }
             if (log.getNext() > log.getFirst() || log.getLeader().isEmpty()) {
                 throw new IOException(
                         "'%s' %s; to delete it permanently, add --yes"
@@ -344,9 +366,14 @@ final class NamedLogCommands {
                         "acknowledged records that the last replica lacks would be lost;"
                                 + " confirm with --yes");
             }
+            LogInfo recovered =
+                    change(
+                            "the recovery of '%s'".formatted(log),
+                            "log describe " + log,
+                            () -> logs.recover(log));
             out().println(
                             "%s continues from its replica on %s"
-                                    .formatted(log, logs.recover(log).getCopies(0).getNode()));
+                                    .formatted(log, recovered.getCopies(0).getNode()));
         }
 
         @Override

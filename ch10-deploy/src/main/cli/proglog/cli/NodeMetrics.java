@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 record NodeMetrics(
         Map<String, Long> values, Map<String, Long> lag, Map<String, Map<String, Long>> logs) {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Pattern LINE =
             Pattern.compile("(proglog_\\w+?)(?:_ratio)?(\\{.*})? ([-+.\\dE]+)");
     private static final Pattern NODE = Pattern.compile("proglog_node=\"([^\"]*)\"");

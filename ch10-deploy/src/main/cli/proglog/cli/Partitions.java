@@ -1,18 +1,14 @@
 package proglog.cli;
 
-import io.grpc.Channel;
-import io.grpc.Metadata;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.MetadataUtils;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import proglog.logs.v1.LogsGrpc;
+import proglog.grpc.NotPermittedException;
+import proglog.loadbalance.Logs;
+import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogInfo;
 import proglog.named.Topics;
-import proglog.v1.GetServersRequest;
 
 /// The partitions of a topic that has several, for a command that acts on one of them. Immutable.
 ///
@@ -20,49 +16,33 @@ import proglog.v1.GetServersRequest;
 /// @param count how many the topic has, at least
 record Partitions(String log, int count) {
 
-    private static final Metadata.Key<String> NAME =
-            Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-    /// The partitions of the topic of `log`; empty if it has only one.
-    ///
-    /// It searches for the last partition by name: listing the logs would wait for a majority of
-    /// all nodes, which a command on one log does not need.
-    static Optional<Partitions> of(Channel cluster, String log) {
-        String topic = Topics.ofLog(log);
-        if (!Topics.isName(topic)) {
-            return Optional.empty();
-        }
-        int present = 0;
-        int absent = Integer.MAX_VALUE;
-        while (present + 1 < absent) {
-            int tried = absent == Integer.MAX_VALUE ? 2 * present + 1 : (present + absent) / 2;
-            Status.Code answer = ask(cluster, name(topic, tried));
-            if (answer == Status.Code.OK) {
-                present = tried;
-            } else if (answer == Status.Code.NOT_FOUND || answer == Status.Code.INVALID_ARGUMENT) {
-                absent = tried;
-            } else {
-                break; // the command reports what is wrong, if that concerns it
-            }
-        }
-        Partitions found = new Partitions(log, present + 1);
-        return Optional.of(found).filter(_ -> found.count > 1 && found.has(log));
+    /// The partitions of the topic of `log`; empty if it has only one. Fails if the cluster does
+    /// not say.
+    static Optional<Partitions> of(Logs logs, String log) {
+        return of(list(logs), log);
     }
 
-    private static Status.Code ask(Channel cluster, String log) {
-        Metadata named = new Metadata();
-        named.put(NAME, log);
+    static Optional<Partitions> of(ListLogsResponse all, String log) {
+        String topic = Topics.ofLog(log);
+        List<LogInfo> partitions = Topics.isName(topic) ? in(all, topic) : List.of();
+        return Optional.of(new Partitions(log, partitions.size()))
+                .filter(found -> found.count > 1 && found.has(log));
+    }
+
+    /// The logs that the client may see.
+    static ListLogsResponse list(Logs logs) {
         try {
-            var _ =
-                    LogsGrpc.newBlockingStub(cluster)
-                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(named))
-                            .withDeadlineAfter(TIMEOUT)
-                            .getServers(GetServersRequest.getDefaultInstance());
-            return Status.Code.OK;
-        } catch (StatusRuntimeException failure) {
-            return failure.getStatus().getCode();
+            return logs.list();
+        } catch (NotPermittedException _) { // the command's own call names the missing permission
+            return ListLogsResponse.getDefaultInstance();
         }
+    }
+
+    /// The partitions of `topic` among `all` logs.
+    static List<LogInfo> in(ListLogsResponse all, String topic) {
+        return all.getLogsList().stream()
+                .filter(log -> Topics.ofLog(log.getName()).equals(topic))
+                .toList();
     }
 
     private static String name(String topic, int partition) {
@@ -74,9 +54,9 @@ record Partitions(String log, int count) {
     }
 
     /// A notice for each topic of which `logs` names only some partitions.
-    static List<String> leftOutBy(Channel cluster, List<String> logs) {
+    static List<String> leftOutBy(ListLogsResponse existing, List<String> logs) {
         return logs.stream()
-                .flatMap(log -> of(cluster, log).stream())
+                .flatMap(log -> of(existing, log).stream())
                 .filter(all -> !all.areAllIn(logs))
                 .map(all -> all.notice("name them too, or name no log at all"))
                 .toList();

@@ -14,6 +14,7 @@ import proglog.OutcomeUnknownException;
 import proglog.grpc.LogPlace;
 import proglog.grpc.NotPermittedException;
 import proglog.grpc.PastTime;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 
 /// Moves a consumer or a Kafka consumer group to another place, in one log or in all partitions of
@@ -42,6 +43,10 @@ record PositionReset(String consumer, Function<ClusterConnection, Channel> chann
             moves.add(new Move(log, finder.apply(log, there), there));
         }
         for (int done = 0; done < moves.size(); done++) {
+            WaitNotice.waitFor(
+                    moves.size() == 1
+                            ? "the reset"
+                            : "the reset in partition %s of %s".formatted(done + 1, moves.size()));
             try {
                 save(moves.get(done).log(), moves.get(done).position());
             } catch (RuntimeException failure) {

@@ -16,6 +16,7 @@ import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.StandardOutput;
 import proglog.VisibleText;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 
 /// `proglog positions`: lists how far each consumer has read, and resets or deletes one.
@@ -100,7 +101,8 @@ final class PositionsCommand extends ClientCommand {
         } else {
             print(asked.map(Set::of).orElse(known), all);
             if (!server.isNamed() && name.isEmpty()) {
-                GroupPositions.of(cluster.cluster()).ifPresent(this::printAfter);
+                WaitNotice.waitFor("the positions of the consumer groups");
+                GroupPositions.of(cluster.cluster(), this::note).ifPresent(this::printAfter);
             }
             StandardOutput.requireWritten(out());
         }

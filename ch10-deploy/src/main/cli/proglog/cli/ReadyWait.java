@@ -1,51 +1,93 @@
 package proglog.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import proglog.Deadline;
+import proglog.grpc.WaitNotice;
 
 /// Waits until nodes of a local cluster are ready, so that the next command may stop another one.
 final class ReadyWait {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration STALL = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration PROBE = Duration.ofSeconds(10);
     private static final Duration PERIOD = Duration.ofMillis(50);
+    private static final String NO_RESPONSE = "its admin port does not respond yet";
+    private static final Pattern PROBLEM =
+            Pattern.compile("\"problem\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     private ReadyWait() {}
 
-    /// A node may catch up for longer than this waits. It keeps running, and `err` says so.
-    static void await(List<LocalNode> nodes, PrintWriter err) throws InterruptedException {
-        Deadline deadline = Deadline.after(TIMEOUT);
-        try (HttpClient client =
-                HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
-            for (LocalNode node : nodes) {
-                URI probe = URI.create(node.console() + "/health/ready");
-                while (!isReady(client, probe)) {
-                    if (!deadline.pause(PERIOD)) {
-                        err.printf(
-                                "%s is not ready yet: stop no other node until %s responds with"
-                                        + " 200%n",
-                                node.name(), probe);
-                        err.flush();
-                        break;
-                    }
+    /// Waits for as long as the nodes report something new, within a limit. A node that is still
+    /// not ready keeps running, and `err` says so.
+    static void await(List<LocalNode> nodes, PrintWriter err) {
+        Deadline limit = Deadline.after(LIMIT);
+        Deadline stall = Deadline.after(STALL);
+        for (LocalNode node : nodes) {
+            WaitNotice.waitFor(node.name() + " to be ready");
+            Set<String> seen = new HashSet<>();
+            Optional<String> problem = problem(node, PROBE);
+            for (; problem.isPresent(); problem = problem(node, PROBE)) {
+                String state = problem.get();
+                WaitNotice.explainBy(_ -> state);
+                if (seen.add(state) && seen.size() > 1) {
+                    stall = limit.atMost(STALL);
+                }
+                if (!stall.pause(PERIOD)) {
+                    err.printf(
+                            "%s keeps running, but is not ready yet (%s): stop no other node until"
+                                    + " %s responds with 200%n",
+                            node.name(), state, probe(node));
+                    err.flush();
+                    break;
                 }
             }
+            stall = problem.isEmpty() ? limit.atMost(STALL) : stall;
         }
     }
 
-    private static boolean isReady(HttpClient client, URI probe) throws InterruptedException {
+    /// Whether `node` has started, whether it is ready or not.
+    static boolean responds(LocalNode node) {
+        return !problem(node, PROBE).equals(Optional.of(NO_RESPONSE));
+    }
+
+    /// Why `node` is not ready; empty if it is.
+    static Optional<String> problem(LocalNode node, Duration timeout) {
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(probe).timeout(Duration.ofSeconds(2)).build();
-            return client.send(request, BodyHandlers.discarding()).statusCode() == 200;
+            var request = (HttpURLConnection) probe(node).toURL().openConnection(Proxy.NO_PROXY);
+            request.setConnectTimeout((int) timeout.toMillis());
+            request.setReadTimeout((int) timeout.toMillis());
+            boolean isReady = request.getResponseCode() == HttpURLConnection.HTTP_OK;
+            try (InputStream page = isReady ? request.getInputStream() : request.getErrorStream()) {
+                String text =
+                        page == null ? "" : new String(page.readAllBytes(), StandardCharsets.UTF_8);
+                return isReady ? Optional.empty() : Optional.of(problems(text));
+            }
         } catch (IOException _) {
-            return false;
+            return Optional.of(NO_RESPONSE);
         }
+    }
+
+    private static String problems(String page) {
+        return PROBLEM.matcher(page)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static URI probe(LocalNode node) {
+        return URI.create(node.console() + "/health/ready");
     }
 }

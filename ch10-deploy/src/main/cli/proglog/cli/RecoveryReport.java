@@ -1,12 +1,13 @@
 package proglog.cli;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.OutcomeUnknownException;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogInfo;
@@ -20,14 +21,8 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
     private static final Duration POLL_PERIOD = Duration.ofMillis(100);
 
     /// Waits until the log has a leader again, and prints the report.
-    void print() throws IOException {
-        if (!Deadline.after(PATIENCE)
-                .poll(POLL_PERIOD, () -> !cluster.logs().describe(log).getLeader().isEmpty())) {
-            throw new IOException(
-                    "'%1$s' has no leader yet; to see why: proglog log describe %1$s"
-                            .formatted(log));
-        }
-        LogInfo now = cluster.logs().describe(log);
+    void print() {
+        LogInfo now = awaitLeader();
         if (log.equals("kafka:groups")) {
             out.println(
                     "each group resumes at the last committed offset that this replica"
@@ -42,6 +37,25 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
         } else {
             print(now.getRecoveredEnd());
         }
+    }
+
+    private LogInfo awaitLeader() {
+        WaitNotice.waitFor("a leader of '%s'".formatted(log));
+        Deadline deadline = Deadline.after(PATIENCE);
+        String reason = "it has no leader yet";
+        try {
+            do {
+                LogInfo now = cluster.logs().describe(log);
+                if (!now.getLeader().isEmpty()) {
+                    return now;
+                }
+            } while (deadline.pause(POLL_PERIOD));
+        } catch (CommitLogException lost) {
+            reason = String.valueOf(lost.getMessage());
+        }
+        throw new OutcomeUnknownException(
+                "the recovery of '%1$s' goes on, but %2$s; see ./proglog log describe %1$s"
+                        .formatted(log, reason));
     }
 
     private void print(long end) {

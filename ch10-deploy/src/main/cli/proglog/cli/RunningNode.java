@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import proglog.Deadline;
 
 /// A node of a local cluster and its process. Not thread-safe.
 ///
@@ -15,6 +16,8 @@ record RunningNode(LocalNode node, ProcessControl process) {
 
     /// A node drains for ten seconds at most.
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     static Optional<RunningNode> find(LocalNode node) throws IOException {
         return new PidFile(node.pidFile())
@@ -39,12 +42,24 @@ record RunningNode(LocalNode node, ProcessControl process) {
         return new RunningNode(node, ProcessControl.of(process.toHandle()));
     }
 
-    /// Waits until the node has stopped after SIGTERM, and kills it if that takes too long. Returns
-    /// whether it was killed.
+    /// Waits until the node has stopped after SIGTERM, and kills it if it does no more work, or
+    /// after a minute. Returns whether it was killed.
     boolean awaitStop() throws IOException, InterruptedException {
-        boolean isStopped = process.awaitExit(TIMEOUT);
+        Deadline limit = Deadline.after(LIMIT);
+        boolean isStopped;
+        Duration used;
+        do {
+            used = cpuTime();
+            isStopped = process.awaitExit(TIMEOUT);
+        } while (!isStopped && cpuTime().compareTo(used) > 0 && !limit.hasPassed());
         kill();
         return !isStopped;
+    }
+
+    private Duration cpuTime() {
+        return ProcessHandle.of(process.pid())
+                .flatMap(handle -> handle.info().totalCpuDuration())
+                .orElse(Duration.ZERO);
     }
 
     /// Sends SIGKILL, and waits until the process has ended.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import proglog.StandardOutput;
+import proglog.grpc.WaitNotice;
 
 /// `proglog status`: prints the state of the local cluster.
 @Command(
@@ -86,8 +87,10 @@ final class StatusCommand extends LocalCommand {
     public Integer call() throws IOException {
         List<NodeState> found = new ArrayList<>();
         for (LocalNode node : directory().nodes(plan())) {
+            WaitNotice.waitFor("the metrics of " + node.name());
             found.add(NodeState.of(node));
         }
+        WaitNotice.end();
         Map<String, Long> lag =
                 found.stream()
                         .filter(NodeState::leads)

@@ -4,6 +4,7 @@ import io.grpc.ChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.Proglog;
 import proglog.security.SecureChannelOptions;
 
@@ -23,7 +24,11 @@ record Target(String address, Optional<Path> certificates, Optional<String> name
 
     /// Connects with chapter 9's client, on first use. The caller closes the connection.
     ClusterConnection connect() throws IOException {
-        return new ClusterConnection(Proglog.connect(address, credentials()));
+        ChannelCredentials credentials = credentials();
+        Proglog cluster = Proglog.connect(address, credentials);
+        WaitNotice.waitFor(address, cluster.channel());
+        WaitNotice.explainBy(new ClusterDiagnosis(cluster.channel(), Optional.empty())::find);
+        return new ClusterConnection(cluster);
     }
 
     ChannelCredentials credentials() throws IOException {

@@ -14,6 +14,7 @@ import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.grpc.ConsumeOptions;
 import proglog.grpc.ShownRecord;
+import proglog.grpc.WaitNotice;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
@@ -97,19 +98,26 @@ final class TopicPrinter {
     private void copy(TopicConsumer consumer, ConsumeOptions.Output output)
             throws IOException, InterruptedException {
         Deadline nextSave = Deadline.after(SAVE_PERIOD);
+        boolean isWaiting = false;
         while (consumer.hasNext() && !output.isComplete()) {
             Optional<TopicMessage> next = consumer.poll(Duration.ZERO);
             if (next.isEmpty()) {
-                output.flush();
+                if (!isWaiting) {
+                    output.flush();
+                    output.awaitRecords();
+                }
                 next = consumer.poll(IDLE);
             }
             if (next.isPresent()) {
                 output.print(shown(next.get()), OptionalInt.of(next.get().partition()));
             }
-            if (next.isEmpty() || nextSave.hasPassed()) {
+            if (next.isPresent() && nextSave.hasPassed()) {
                 save(consumer, output);
                 nextSave = Deadline.after(SAVE_PERIOD);
+            } else if (next.isEmpty() && name.isPresent()) {
+                consumer.save(); // the output is flushed
             }
+            isWaiting = next.isEmpty();
         }
         save(consumer, output);
     }
@@ -118,6 +126,7 @@ final class TopicPrinter {
     private void save(TopicConsumer consumer, ConsumeOptions.Output output) throws IOException {
         output.flush();
         if (name.isPresent()) {
+            WaitNotice.waitFor("the position to be saved");
             consumer.save();
         }
     }

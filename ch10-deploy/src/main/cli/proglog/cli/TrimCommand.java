@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import proglog.OffsetRange;
 import proglog.StandardOutput;
 import proglog.loadbalance.Logs;
+import proglog.logs.v1.ListLogsResponse;
 
 /// `proglog log trim`: what Kafka's DeleteRecords does.
 @Command(
@@ -46,11 +47,22 @@ final class TrimCommand extends ClientCommand {
             throw new IllegalArgumentException(
                     "say which records to delete: either --before <offset> or --all");
         }
-        Partitions.of(cluster.channel(), name)
-                .ifPresent(all -> note(all.notice("run the command once for each partition")));
+        cluster.watch(name);
         Logs logs = cluster.cluster().logs();
+        ListLogsResponse existing = Partitions.list(logs);
+        Optional<Partitions> partitions = Partitions.of(existing, name);
+        partitions.ifPresent(all -> note(all.notice("run the command once for each partition")));
+        if (partitions.isEmpty() && existing.getIsStale()) {
+            note(
+                    "no majority of the nodes has confirmed that '%s' is the only partition of its topic"
+                            .formatted(name));
+        }
         // The leader's response to a trim without effect has the end of the log.
-        OffsetRange left = logs.trim(name, before.orElseGet(() -> logs.trim(name, 0).next()));
+        OffsetRange left =
+                change(
+                        "the trim of '%s'".formatted(name),
+                        "log describe " + name,
+                        () -> logs.trim(name, before.orElseGet(() -> logs.trim(name, 0).next())));
         out().println("%s has the offsets %s".formatted(name, left));
         StandardOutput.requireWritten(out());
         return ExitCode.OK;

@@ -14,6 +14,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 import proglog.agent.Setting;
 import proglog.consensus.EngineKind;
+import proglog.grpc.WaitNotice;
 import proglog.security.CertsCommand;
 
 /// `proglog up`: starts a cluster on this machine.
@@ -63,6 +64,7 @@ final class UpCommand extends LocalCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeLauncher.of(context()); // fails before anything is written
+        WaitNotice.waitFor("the nodes to start");
         try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
             Optional<ClusterPlan> existing = directory().plan();
             ClusterPlan plan = wanted(existing);
@@ -83,6 +85,7 @@ final class UpCommand extends LocalCommand {
                 Optional<String> leader = cluster(plan).start(down);
                 out().printf("%s; %s%n", summary(plan), describeLeader(leader));
             }
+            WaitNotice.end();
             if (plan.servesKafka()) {
                 new KafkaClientFiles(directory(), plan).write();
             }

@@ -58,6 +58,15 @@ final class CommandErrorsTest {
     }
 
     @Test
+    void saysATimeoutInPlainWords() {
+        String grpc = "Deadline CallOptions was exceeded after 4.95s waiting for name_resolver";
+
+        report(Status.DEADLINE_EXCEEDED.withDescription(grpc).asRuntimeException());
+
+        assertThat(said).hasToString("proglog: the server did not respond in time\n");
+    }
+
+    @Test
     void takesNoBrokenPipeForSuccess() {
         assertThat(report(new IOException("Broken pipe"))).isEqualTo(1);
     }

@@ -53,6 +53,7 @@ final class BashSession implements AutoCloseable {
         builder.directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
         builder.environment().putAll(Map.of("TERM", "dumb", "LC_ALL", "C.UTF-8"));
+        builder.environment().put("PROGLOG_QUIET", "1"); // a slow machine prints the same
         BashSession session = new BashSession(builder.start());
         session.reader.start();
         return session;

@@ -21,6 +21,7 @@ record Outcome(int exitCode, String printed) {
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.startsWith("JAVA") || name.startsWith("PROGLOG"));
+        builder.environment().put("PROGLOG_QUIET", "1"); // a slow machine prints the same
         builder.environment().putAll(environment);
         Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {

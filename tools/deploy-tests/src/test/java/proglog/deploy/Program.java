@@ -14,6 +14,9 @@ record Program(int exitCode, String said) {
 
     private static final int MINUTES = 5;
 
+    // Only a slow machine prints these, and PROGLOG_QUIET would not reach into a container.
+    private static final String WAIT_NOTICE = "proglog: waiting for .* \\(\\d+ s\\).*\\R";
+
     /// Runs a program, which must succeed, and returns its output.
     static String run(List<String> command) {
         return run(command, Map.of());
@@ -39,7 +42,8 @@ record Program(int exitCode, String said) {
             Process process = builder.start();
             process.getOutputStream().close();
             String said =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                            .replaceAll(WAIT_NOTICE, "");
             if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
                 return new Program(-1, said + "\nand did not end");
