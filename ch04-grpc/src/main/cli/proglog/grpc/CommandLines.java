@@ -1,8 +1,11 @@
 package proglog.grpc;
 
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 import proglog.VisibleText;
 
 /// How every command reads its arguments.
@@ -17,8 +20,30 @@ public final class CommandLines {
         IParameterExceptionHandler usual = line.getParameterExceptionHandler();
         return WholeNumbers.in(line)
                 .setExpandAtFiles(false)
-                .setParameterExceptionHandler(
-                        (mistake, words) -> usual.handleParseException(visible(mistake), words));
+                .setParameterExceptionHandler((mistake, words) ->
+                        usual.handleParseException(visible(related(mistake)), words));
+    }
+
+    // Picocli suggests whatever shares two letters with an unknown word.
+    private static ParameterException related(ParameterException mistake) {
+        if (!(mistake instanceof UnmatchedArgumentException unknown)
+                || unknown.getUnmatched().isEmpty()) {
+            return mistake;
+        }
+        String typed = unknown.getUnmatched().getFirst().split("=", 2)[0];
+        return unknown.getSuggestions().stream().anyMatch(known -> isSimilar(typed, known))
+                ? mistake
+                : new ParameterException(mistake.getCommandLine(), mistake.getMessage());
+    }
+
+    // Whether `typed` begins `known`, or has its letters but for two, in any order.
+    private static boolean isSimilar(String typed, String known) {
+        List<Integer> missing = new ArrayList<>(known.chars().boxed().toList());
+        int extra = 0;
+        for (Integer letter : typed.chars().boxed().toList()) {
+            extra += missing.remove(/* element */ letter) ? 0 : 1;
+        }
+        return known.startsWith(typed) || extra + missing.size() <= 2;
     }
 
     private static ParameterException visible(ParameterException mistake) {

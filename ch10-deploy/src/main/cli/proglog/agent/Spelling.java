@@ -3,6 +3,8 @@ package proglog.agent;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Finds the most similar word, by edit distance.
 public final class Spelling {
@@ -15,6 +17,43 @@ public final class Spelling {
         return known.stream()
                 .min(Comparator.comparingInt(candidate -> distance(lower, candidate)))
                 .orElseThrow();
+    }
+
+    /// The word in `known` of which `word` is probably a typo, the beginning or the last part. Case
+    /// and punctuation do not count.
+    public static Optional<String> suggestion(String word, List<String> known) {
+        String typed = letters(word);
+        Comparator<String> closest =
+                Comparator.comparing((String one) -> !isSwapped(typed, letters(one)))
+                        .thenComparing(one -> !letters(one).startsWith(typed))
+                        .thenComparingInt(one -> distance(typed, letters(one)));
+        return known.stream().filter(one -> isRelated(typed, one)).min(closest);
+    }
+
+    private static boolean isRelated(String typed, String known) {
+        String letters = letters(known);
+        if (typed.length() < 3 || letters.length() < 3) {
+            return typed.equals(letters) && !typed.isEmpty();
+        }
+        return letters.startsWith(typed)
+                || known.endsWith("-" + typed)
+                || isSwapped(typed, letters)
+                || distance(typed, letters) <= (typed.length() < 8 ? 1 : 2);
+    }
+
+    // Whether two neighbouring letters have changed places.
+    private static boolean isSwapped(String typed, String known) {
+        return IntStream.range(1, typed.length())
+                .anyMatch(at ->
+                        known.equals(
+                                typed.substring(0, at - 1)
+                                        + typed.charAt(at)
+                                        + typed.charAt(at - 1)
+                                        + typed.substring(at + 1)));
+    }
+
+    private static String letters(String word) {
+        return word.toLowerCase(Locale.ROOT).replaceAll("[-_.]", "");
     }
 
     /// The Levenshtein distance: letters to insert, delete or replace.

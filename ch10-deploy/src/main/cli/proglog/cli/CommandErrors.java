@@ -73,10 +73,16 @@ final class CommandErrors implements IExecutionExceptionHandler, IParameterExcep
         if (known.isEmpty()) {
             return "unknown argument '%s'".formatted(word);
         }
-        return "unknown %s '%s'; did you mean '%s'?"
+        String name = isOption ? word.split("=", 2)[0] : word;
+        return "unknown %s '%s'%s"
                 .formatted(
                         isOption ? "option" : "command",
                         word,
-                        Spelling.nearest(word, List.copyOf(known)));
+                        KafkaOptions.hint(name, command)
+                                .or(() ->
+                                        Spelling.suggestion(name, List.copyOf(known))
+                                                .map("did you mean '%s'?"::formatted))
+                                .map(hint -> "; " + hint)
+                                .orElse(""));
     }
 }

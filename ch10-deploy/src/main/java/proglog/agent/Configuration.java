@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public final class Configuration {
                     && !variable.equals(CLUSTER_DIR)) {
                 known.stream()
                         .filter(ours -> Spelling.distance(variable, ours) <= MAX_TYPO_LETTERS)
-                        .findFirst()
+                        .min(Comparator.comparingInt(ours -> Spelling.distance(variable, ours)))
                         .ifPresent(ours -> {
                             throw ConfigurationException.unknown(variable, "environment", ours);
                         });

@@ -66,10 +66,7 @@ record YamlFile(Path path) {
         String origin = origin(line.getKeyNode());
         String key = line.getKeyNode() instanceof ScalarNode name ? name.getValue() : "?";
         Setting setting =
-                Setting.of(key)
-                        .orElseThrow(() ->
-                                ConfigurationException.unknown(
-                                        key, origin, Setting.nearestKey(key)));
+                Setting.of(key).orElseThrow(() -> ConfigurationException.unknown(key, origin));
         if (setting == Setting.CONFIG_FILE) {
             throw new ConfigurationException(
                     "%s (%s) cannot be set in a file".formatted(key, origin));

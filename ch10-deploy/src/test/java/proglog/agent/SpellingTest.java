@@ -3,6 +3,7 @@ package proglog.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,13 @@ final class SpellingTest {
     })
     void countsTheLettersToChange(String from, String to, int distance) {
         assertThat(Spelling.distance(from, to)).isEqualTo(distance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dta-dir,data-dir", "DATA_DIR,data-dir", "rcp-port,rpc-port", "log.dirs,", "rack,"})
+    void suggestsOnlyASimilarWord(String typed, String meant) {
+        assertThat(Spelling.suggestion(typed, List.of("data-dir", "rpc-port", "raft-port")))
+                .isEqualTo(Optional.ofNullable(meant));
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -51,6 +52,30 @@ final class MainTest {
 
         assertThat(printed.toString())
                 .startsWith("proglog: unknown command 'prodcue'; did you mean 'produce'?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    consume --folow | '--folow'; did you mean '--follow'?
+                    consume --form=3 | '--form=3'; did you mean '--from'?
+                    log create a --partition 3 | '--partition'; did you mean '--partitions'?
+                    log lsit | 'lsit'; did you mean 'list'?
+                    log purge | unknown command 'purge'
+                    consume -x | unknown option '-x'
+                    log trim a --force | unknown option '--force'
+                    log create a --replication-factor 3 | or one on each node of a smaller cluster
+                    groups billing --delete | to delete a group, use kafka-consumer-groups
+                    log describe --topic orders | proglog log describe <name>
+                    consume --max-messages 3 | use --count
+                    """)
+    void suggestsOnlyWhatIsRelated(String command, String ending) {
+        assertThat(run(command.split(" "))).isEqualTo(2);
+
+        assertThat(printed.toString().lines().toList().getFirst()).endsWith(ending);
     }
 
     @Test
