@@ -168,12 +168,16 @@ final class ProduceApi {
             produced.requireAtMost(partition.maxMessageBytes());
             KafkaBatch valid = produced.validate(partition.takesKafkaBatches(), this::take);
             rules.check(produced.batch(), valid.hasOnlyKeyed(), partition, result.response());
-            if (usesAppendTime) {
-                valid.useAppendTime(System.currentTimeMillis());
-            }
-            MemoryPool.Share share = take(2 * valid.size()); // as a batch and as a command
+            var recompression = Recompression.of(produced.batch(), valid, partition);
+            MemoryPool.Share share =
+                    take(recompression.map(Recompression::memory).orElse(2 * valid.size()));
             Deadline deadline = Deadline.after(timeout);
             try {
+                valid = recompression.map(Recompression::run).orElse(valid);
+                share.shrink(2 * valid.size()); // as a batch and as a command
+                if (usesAppendTime) {
+                    valid.useAppendTime(System.currentTimeMillis());
+                }
                 result.place().requireTurn(partition); // after the last wait
                 connection.append(
                         partition.metered(),

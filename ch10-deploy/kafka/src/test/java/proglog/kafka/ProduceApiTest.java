@@ -1,5 +1,11 @@
 package proglog.kafka;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.apache.kafka.common.record.internal.CompressionType;
+import proglog.OffsetRange;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
 import proglog.LogUnavailableException;
 import proglog.named.Stamp;
 import java.util.stream.Stream;
@@ -297,6 +303,38 @@ final class ProduceApiTest {
         assertThat(rejected.recordErrors()).map(one -> one.batchIndex()).containsExactly(1, 3);
         assertThat(rejected.errorMessage()).contains("2 of its 4 records", "needs a key");
         assertThat(produce(request(batch(keyed), "table")).baseOffset()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void storesABatchOnceWithTheTopicsCodecAndChecksItsNewSize(CompressionType type) {
+        String codec = type == CompressionType.NONE ? "uncompressed" : type.name;
+        Partition topic =
+                broker.create(
+                        codec,
+                        Map.of(
+                                "compression.type",
+                                codec,
+                                "compression.zstd.level",
+                                "22",
+                                "max.message.bytes",
+                                "500"));
+        Compression other =
+                (type == CompressionType.GZIP ? Compression.zstd() : Compression.gzip()).build();
+        var sent = MemoryRecords.withIdempotentRecords(other, 7, (short) 0, 0, KEYLESS, KEYLESS);
+        var zeros = MemoryRecords.withRecords(other, new SimpleRecord(new byte[1000]));
+
+        assertThat(produce(request(sent, codec)).baseOffset()).isZero();
+        assertThat(produce(request(sent, codec)).baseOffset()).isZero();
+        assertThat(error(produce(request(zeros, codec))))
+                .isEqualTo(type == CompressionType.NONE ? Errors.MESSAGE_TOO_LARGE : Errors.NONE);
+
+        ByteBuf fetched = Unpooled.buffer();
+        FetchedRecords.read(topic, new OffsetRange(0, 2), new FetchedRecords.Room(1000, true, true))
+                .writeTo(fetched);
+        MemoryRecords stored = MemoryRecords.readableRecords(fetched.nioBuffer());
+        assertThat(stored.firstBatch().compressionType()).isEqualTo(type);
+        assertThat(stored.records()).map(SimpleRecord::new).containsExactly(KEYLESS, KEYLESS);
     }
 
     @Test

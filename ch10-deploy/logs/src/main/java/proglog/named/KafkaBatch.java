@@ -73,7 +73,7 @@ public final class KafkaBatch {
                                         isRegular
                                                 ? "until all nodes are upgraded and have been seen"
                                                 : "with timestamps before 1970, or records not"
-                                                      + " numbered from 0"));
+                                                        + " numbered from 0"));
             }
             header.normalize(latest);
             return new KafkaBatch(header.batch(), records, isRegular && allNodesReadIt);
@@ -83,6 +83,16 @@ public final class KafkaBatch {
     /// Whether each record has a key.
     public boolean hasOnlyKeyed() {
         return hasOnlyKeyed;
+    }
+
+    /// Whether the log stores these bytes, and not envelopes.
+    public boolean isStoredAsSent() {
+        return isStoredAsSent;
+    }
+
+    /// The batch's weight, as [#MAX_WEIGHT] defines it.
+    public long weight() {
+        return weight;
     }
 
     /// Gives all records the time of their append, which is about `millis`, as their timestamp.

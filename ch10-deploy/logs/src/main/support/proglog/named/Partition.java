@@ -182,6 +182,11 @@ public final class Partition {
         return settings().number(name);
     }
 
+    /// The `compression.type` of its topic.
+    public String compressionType() {
+        return settings().text("compression.type");
+    }
+
     /// Whether its topic has `message.timestamp.type=LogAppendTime`.
     public boolean usesAppendTime() {
         return settings().usesAppendTime();
