@@ -1,5 +1,6 @@
 package proglog.agent;
 
+import proglog.logs.v1.Retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,6 +91,41 @@ final class KafkaFaultsTest {
                         .map(OffsetAndMetadata::offset)
                         .containsExactly(1001L);
                 assertElectsThePreferredLeader(kafka);
+            }
+        }
+    }
+
+    @Test
+    void aStrictTopicAcknowledgesTheLargestBatchOnlyWithAllReplicas() throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+            agents.startThree();
+            try (Proglog root = agents.connect("root")) {
+                var settings = Map.of("min.insync.replicas", "3", "max.message.bytes", "16777216");
+                root.logs().create("orders", Retention.getDefaultInstance(), 1, settings);
+                String leader = TestLogs.awaitWhole(root, "orders", 3).getLeader();
+                byte[] value = new byte[(16 << 20) - 74];
+                MemoryRecords largest =
+                        MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value));
+                assertThat(largest.sizeInBytes()).isEqualTo(16 << 20);
+                try (RawKafka raw = kafka.raw(leader, Optional.of("root"))) {
+                    raw.produce("orders", largest);
+                    assertThat(raw.produced()).isEqualTo("0");
+                    assertThat(raw.fetch("orders", 0, 1, 12))
+                            .map(RecordBatch::checksum)
+                            .containsExactly(largest.firstBatch().checksum());
+                    assertThat(root.log("orders").read(0).message().value().length())
+                            .isEqualTo(value.length);
+
+                    agents.stop(leader.equals("a") ? "b" : "a");
+                    MemoryRecords small = RawKafka.batch(raw.newProducer(), 0, 1);
+                    raw.produce("orders", small);
+                    assertThat(raw.produced()).startsWith("NOT_ENOUGH_REPLICAS");
+                    raw.produce("orders", small);
+                    assertThat(raw.produced()).isEqualTo("NOT_ENOUGH_REPLICAS");
+                    raw.produce("orders", small, 1);
+                    assertThat(raw.produced()).isEqualTo("1");
+                }
             }
         }
     }
