@@ -1,5 +1,6 @@
 package proglog.security;
 
+import io.netty.handler.ssl.SslHandler;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.NettySslContextChannelCredentials;
@@ -114,13 +115,22 @@ public final class MutualTls implements AutoCloseable {
     /// The first handler of an accepted connection for a protocol other than gRPC, where a client's
     /// certificate is optional.
     public ChannelHandler acceptOperator() {
+        return acceptOperator(Duration.ofSeconds(10));
+    }
+
+    /// The same, for a client that may take up to `timeout` for its handshake.
+    public ChannelHandler acceptOperator(Duration timeout) {
         ReloadedSslContext context = context(TlsMode.SERVER_FOR_OPERATORS);
         return new ServerHandshake(
-                caller ->
-                        context.newHandler(
-                                ByteBufAllocator.DEFAULT,
-                                caller.getAddress().getHostAddress(),
-                                caller.getPort()),
+                caller -> {
+                    SslHandler handler =
+                            context.newHandler(
+                                    ByteBufAllocator.DEFAULT,
+                                    caller.getAddress().getHostAddress(),
+                                    caller.getPort());
+                    handler.setHandshakeTimeoutMillis(timeout.toMillis());
+                    return handler;
+                },
                 failures);
     }
 

@@ -7,15 +7,15 @@ final class Limits {
 
     static final int CONNECTIONS = 2000;
     static final int CONNECTIONS_OF_A_HOST = 1000;
-    static final Duration IDLE = Duration.ofMinutes(10);
 
-    /// For the next byte of a request that has begun.
-    static final Duration TRANSFER = Duration.ofSeconds(30);
+    /// Kafka's `connections.max.idle.ms`, which is its only limit on a wait for a client: for a
+    /// handshake, for the next byte of a request, and for a response to be read.
+    static final Duration IDLE = Duration.ofMinutes(10);
 
     /// For so long a client may keep memory without progress, even if others wait for it.
     static final Duration GRACE = Duration.ofMillis(500);
 
-    /// For memory, a majority or a leader.
+    /// For a majority or a leader; the default timeout of a client's request.
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /// Kafka's `socket.request.max.bytes` if the heap allows it, and always room for the largest

@@ -18,16 +18,14 @@ final class Transfer {
     static final Duration TICK = Duration.ofMillis(100);
 
     enum Kind {
-        REQUEST("sends a request", Limits.TRANSFER, "check its network, or lower batch.size"),
-        RESPONSE("reads a response", Limits.IDLE, "poll more often, or lower fetch.max.bytes");
+        REQUEST("sends a request", "check its network, or lower batch.size"),
+        RESPONSE("reads a response", "poll more often, or lower fetch.max.bytes");
 
         private final String activity;
-        private final Duration silence;
         private final String advice;
 
-        Kind(String activity, Duration silence, String advice) {
+        Kind(String activity, String advice) {
             this.activity = activity;
-            this.silence = silence;
             this.advice = advice;
         }
     }
@@ -77,10 +75,10 @@ final class Transfer {
     }
 
     private void tick() {
-        if (++silentTicks >= kind.silence.dividedBy(TICK)) {
+        if (++silentTicks >= Limits.IDLE.dividedBy(TICK)) {
             client.cutOff(
                     "the client %s of %s bytes, and has stalled for %s s; %s"
-                            .formatted(kind.activity, size, kind.silence.toSeconds(), kind.advice));
+                            .formatted(kind.activity, size, Limits.IDLE.toSeconds(), kind.advice));
         } else if (++slowTicks == Limits.GRACE.dividedBy(TICK)) {
             isStalled = true;
             share.stall(this::revoke);

@@ -271,16 +271,18 @@ final class Connection implements FrameReader.Receiver {
     /// Waits for a resource that other connections hold, until `isTaken` returns true. `check` runs
     /// periodically, and may end the wait with an exception.
     private void acquire(BooleanSupplier isTaken, Runnable check) {
-        Deadline patience = Deadline.after(Limits.PATIENCE);
+        Deadline patience = Deadline.after(Limits.IDLE);
         for (Duration wait = Duration.ZERO;
                 !waitFor(isTaken, patience.atMost(wait));
                 wait = POLL_PERIOD) {
             check.run();
+            if (!channel.isActive()) { // a producer with acks=0 may leave before its last append
+                patience = patience.atMost(Limits.PATIENCE);
+            }
             if (patience.hasPassed()) {
                 throw new IllegalStateException(
-                        ("the node is overloaded: a request has waited %s s for memory; send less,"
-                                        + " or give the node more heap")
-                                .formatted(Limits.PATIENCE.toSeconds()));
+                        "the node is overloaded: a request has waited too long for memory; send"
+                                + " less, or give the node more heap");
             }
         }
     }

@@ -144,7 +144,7 @@ public final class KafkaPort implements AutoCloseable {
         Client client = new Client(channel, log);
         ChannelPipeline pipeline = channel.pipeline().addLast(apis.metrics());
         if (!config.isPlaintext()) {
-            pipeline.addLast(security.tls().acceptOperator());
+            pipeline.addLast(security.tls().acceptOperator(Limits.IDLE));
             pipeline.get(SslHandler.class).engine().setNeedClientAuth(true);
         }
         Optional<Authorizer> rules =

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.time.Duration;
 import java.util.OptionalLong;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
@@ -17,7 +18,10 @@ import proglog.security.Action;
 record DeleteRecordsApi(Topics topics) {
 
     DeleteRecordsResponseData delete(DeleteRecordsRequestData request, Caller caller) {
-        Deadline deadline = Deadline.after(Limits.PATIENCE);
+        Deadline deadline =
+                Deadline.after(
+                        Duration.ofMillis(
+                                Math.max(request.timeoutMs(), Limits.PATIENCE.toMillis())));
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
         for (var topic : request.topics()) {
             var ofTopic = new DeleteRecordsTopicResult().setName(topic.name());

@@ -18,7 +18,6 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import proglog.Deadline;
 import proglog.LogRecord;
-import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.named.History;
@@ -143,7 +142,8 @@ record OffsetsApi(Topics topics) {
                                     .stream())
                     .findFirst();
         } catch (OffsetOutOfRangeException _) {
-            throw new LogUnavailableException("records were deleted during the search; retry");
+            throw Errors.LEADER_NOT_AVAILABLE.exception(
+                    "records were deleted during the search; retry");
         }
     }
 }

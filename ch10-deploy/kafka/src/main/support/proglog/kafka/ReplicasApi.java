@@ -24,7 +24,6 @@ import proglog.security.Action;
 /// Elects preferred leaders, and lists the replicas that are being moved. Thread-safe.
 record ReplicasApi(Topics topics) {
 
-    private static final Duration ELECTION = Duration.ofSeconds(15);
     private static final Duration POLL_PERIOD = Duration.ofMillis(20);
 
     private record Election(LogState log, ElectLeadersResponseData.PartitionResult result) {}
@@ -64,7 +63,7 @@ record ReplicasApi(Topics topics) {
                 started,
                 Deadline.after(
                         Duration.ofMillis(
-                                Math.clamp(request.timeoutMs(), 0, ELECTION.toMillis()))));
+                                Math.clamp(request.timeoutMs(), 0, Limits.IDLE.toMillis()))));
         return response;
     }
 

@@ -1,5 +1,14 @@
 package proglog.kafka;
 
+import proglog.security.TlsFiles;
+import proglog.security.MutualTls;
+import proglog.security.CertsCommand;
+import org.junit.jupiter.api.io.TempDir;
+import java.net.SocketAddress;
+import java.nio.file.Path;
+import java.io.IOException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.handler.ssl.SslHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -165,5 +174,29 @@ final class ConnectionTest {
         expect("a at 0", "done a");
         held.close();
         expect("handled b", "done b");
+    }
+
+    @Test
+    void aClientHasAsLongForItsHandshakeAsItMayBeIdle(@TempDir Path directory) throws IOException {
+        assertThat(CertsCommand.commandLine().execute("--dir", directory.toString())).isZero();
+        EmbeddedChannel accepted =
+                new EmbeddedChannel() {
+                    @Override
+                    protected SocketAddress remoteAddress0() {
+                        return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+                    }
+                };
+        try (MutualTls tls = MutualTls.open(TlsFiles.in(directory, "peer"))) {
+            accepted.pipeline().addLast(tls.acceptOperator(Limits.IDLE));
+            var handshake = accepted.pipeline().get(SslHandler.class).handshakeFuture();
+
+            accepted.advanceTimeBy(1, TimeUnit.MINUTES);
+            accepted.runScheduledPendingTasks();
+            assertThat(handshake.isDone()).isFalse();
+
+            accepted.advanceTimeBy(Limits.IDLE.toMinutes(), TimeUnit.MINUTES);
+            accepted.runScheduledPendingTasks();
+            assertThat(handshake.cause()).isInstanceOf(SslHandshakeTimeoutException.class);
+        }
     }
 }

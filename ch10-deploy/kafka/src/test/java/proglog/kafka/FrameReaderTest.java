@@ -180,7 +180,7 @@ final class FrameReaderTest {
         Sender slow = new Sender();
         slow.begin(TOTAL, MIB);
         for (int sent = MIB; sent < TOTAL; sent += MIB) {
-            pass(Limits.TRANSFER.dividedBy(2));
+            pass(Duration.ofSeconds(40));
             slow.more(MIB);
         }
         assertThat(slow.lengths).containsExactly(TOTAL);
@@ -190,9 +190,11 @@ final class FrameReaderTest {
     void endsAConnectionWhoseRequestDoesNotArrive() {
         Sender client = new Sender();
         client.begin(100, 50);
-        pass(Limits.TRANSFER);
+        pass(Limits.IDLE.dividedBy(2));
+        assertThat(client.channel.isOpen()).isTrue();
+        pass(Limits.IDLE.dividedBy(2));
         assertThat(client.channel.isOpen()).isFalse();
-        assertThat(logged).singleElement().asString().contains("has stalled for 30 s");
+        assertThat(logged).singleElement().asString().contains("has stalled for 600 s");
     }
 
     @Test

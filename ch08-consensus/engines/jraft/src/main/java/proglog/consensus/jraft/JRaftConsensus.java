@@ -22,7 +22,7 @@ import proglog.consensus.engine.Watchdog;
 /// The default engine: SOFAJRaft over our own log, vote store, snapshots and network. Thread-safe.
 ///
 /// Every future completes within about ten seconds, except those of [#addVoter] and [#removeVoter],
-/// because a node may take a long time to catch up.
+/// because a node may take a long time to catch up. A proposal in one of [JRaftGroups] may take 30.
 ///
 /// @param <R> the result of applying a command
 public final class JRaftConsensus<R> implements Consensus<R> {

@@ -42,7 +42,6 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private static final Logger logger = LoggerFactory.getLogger(JRaftNode.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(3);
-    private static final long COMMAND_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final LockedNode node;
     private final JRaftOptions options;
@@ -224,7 +223,8 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         if (obstacle.isPresent()) {
             return CompletableFuture.failedFuture(new LogUnavailableException(obstacle.get()));
         }
-        CompletableFuture<T> result = pending.command(command.length(), COMMAND_TIMEOUT_NANOS);
+        long timeoutNanos = TimeUnit.SECONDS.toNanos(isShared ? 30 : 10); // Kafka waits for 30 s
+        CompletableFuture<T> result = pending.command(command.length(), timeoutNanos);
         if (!result.isDone()) {
             Proposal<T> proposal = new Proposal<>(command, result, errors);
             Task task = new Task(command.asByteBuffer(), proposal);
