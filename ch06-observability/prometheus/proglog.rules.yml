@@ -24,7 +24,7 @@ groups:
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(proglog_logs_sync_duration_seconds_bucket{job="proglog"}[5m])))
       - record: instance:kafka_failures:ratio_rate5m
         expr: |
-          sum by (job, instance) (rate(proglog_kafka_errors_total{job="proglog", error_type=~"UNKNOWN_SERVER_ERROR|REQUEST_TIMED_OUT|KAFKA_STORAGE_ERROR|NOT_LEADER_OR_FOLLOWER|LEADER_NOT_AVAILABLE|NOT_COORDINATOR|COORDINATOR_NOT_AVAILABLE|NOT_CONTROLLER"}[5m]))
+          sum by (job, instance) (rate(proglog_kafka_errors_total{job="proglog", error_type=~"UNKNOWN_SERVER_ERROR|REQUEST_TIMED_OUT|KAFKA_STORAGE_ERROR|NOT_LEADER_OR_FOLLOWER|NOT_ENOUGH_REPLICAS|NOT_ENOUGH_REPLICAS_AFTER_APPEND|LEADER_NOT_AVAILABLE|NOT_COORDINATOR|COORDINATOR_NOT_AVAILABLE|NOT_CONTROLLER"}[5m]))
             /
           sum by (job, instance) (rate(proglog_kafka_requests_total{job="proglog"}[5m]))
       - record: instance:log_sync_duration_seconds:p99_5m
