@@ -5,13 +5,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
+import proglog.FailureText;
 import proglog.http.HttpLimits;
 import proglog.http.HttpServer;
 import proglog.http.LogRoutes;
@@ -71,17 +71,17 @@ public final class Main implements Callable<Integer> {
             serve();
             return CommandLine.ExitCode.OK;
         } catch (CommitLogException failure) {
-            printError(failure.getMessage());
+            printError(FailureText.of(failure));
         } catch (IOException failure) {
-            printError(failure.getMessage() + reason(failure));
+            printError(reason(failure));
         } catch (IllegalArgumentException failure) {
-            printError(failure.getMessage());
+            printError(FailureText.of(failure));
             return CommandLine.ExitCode.USAGE;
         }
         return CommandLine.ExitCode.SOFTWARE;
     }
 
-    private void printError(@Nullable String reason) {
+    private void printError(String reason) {
         spec.commandLine().getErr().println("proglog: " + reason);
     }
 
@@ -106,6 +106,8 @@ public final class Main implements Callable<Integer> {
     }
 
     private static String reason(IOException failure) {
-        return failure.getCause() == null ? "" : ": " + failure.getCause().getMessage();
+        String text = FailureText.of(failure);
+        String cause = failure.getCause() == null ? "" : FailureText.of(failure.getCause());
+        return text.contains(cause) ? text : text + ": " + cause;
     }
 }

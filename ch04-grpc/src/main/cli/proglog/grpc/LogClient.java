@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.ParseResult;
 import proglog.CorruptLogException;
+import proglog.FailureText;
 import proglog.OffsetOutOfRangeException;
 import proglog.OutcomeUnknownException;
 import proglog.VisibleText;
@@ -49,7 +50,7 @@ public final class LogClient {
 
     private static int explain(Exception failure, CommandLine command, ParseResult parsed) {
         WaitNotice.end();
-        command.getErr().println(VisibleText.line("proglog: " + failure.getMessage()));
+        command.getErr().println(VisibleText.line("proglog: " + FailureText.of(failure)));
         return exitCode(failure);
     }
 

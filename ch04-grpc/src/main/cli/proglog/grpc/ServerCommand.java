@@ -1,7 +1,6 @@
 package proglog.grpc;
 
 import java.io.IOException;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -10,6 +9,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
+import proglog.FailureText;
 import proglog.VisibleText;
 
 /// A command that starts a server and leaves it running until the process is told to stop.
@@ -64,14 +64,9 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     private int giveUp(Parts parts, Exception failure, int exitCode) {
         parts.close();
-        spec.commandLine().getErr().println("proglog: " + VisibleText.line(reason(failure)));
+        spec.commandLine()
+                .getErr()
+                .println("proglog: " + VisibleText.line(FailureText.of(failure)));
         return exitCode;
-    }
-
-    // Of a port that cannot be bound, only the cause says why.
-    private static String reason(Exception failure) {
-        return failure.getCause() instanceof SocketException cause
-                ? failure.getMessage() + ": " + cause.getMessage()
-                : String.valueOf(failure.getMessage());
     }
 }

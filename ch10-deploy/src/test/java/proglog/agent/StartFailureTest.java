@@ -22,11 +22,11 @@ final class StartFailureTest {
                 Arguments.of(new NoSuchFileException("/x"), "no file /x"),
                 Arguments.of(new AccessDeniedException("/x"), "/x: permission denied"),
                 Arguments.of(new FileSystemException("/x", null, "no space"), "/x: no space"),
-                Arguments.of(new FileSystemException("/x"), "/x"),
+                Arguments.of(new FileSystemException("/x"), "/x: FileSystemException"),
                 Arguments.of(taken, "cannot listen on 127.0.0.1:8400: in use"),
                 Arguments.of(new IOException("broken", new IOException("why")), "broken"),
                 Arguments.of(new IOException("first\nsecond"), "first"),
-                Arguments.of(new IOException(""), ""));
+                Arguments.of(new IOException(""), "unexpected IOException"));
     }
 
     @ParameterizedTest

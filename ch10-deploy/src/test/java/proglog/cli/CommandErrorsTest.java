@@ -3,9 +3,13 @@ package proglog.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +44,11 @@ final class CommandErrorsTest {
         return Stream.of(
                 Arguments.of(1, new LogUnavailableException("no leader"), "no leader"),
                 Arguments.of(1, new IOException("no such file"), "no such file"),
+                Arguments.of(1, new EOFException(), "the input ends too soon"),
+                Arguments.of(1, new IllegalStateException(), "unexpected IllegalStateException"),
+                Arguments.of(
+                        1, new UncheckedIOException(new NoSuchFileException("a")), "no file a"),
+                Arguments.of(1, new NotDirectoryException("a"), "a is not a directory"),
                 Arguments.of(1, answered(Status.UNAVAILABLE), "the server said so"),
                 Arguments.of(2, new IllegalArgumentException("10 nodes"), "10 nodes"),
                 Arguments.of(3, new OutcomeUnknownException("no answer"), "no answer"),
