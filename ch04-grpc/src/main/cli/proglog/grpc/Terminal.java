@@ -24,7 +24,7 @@ public record Terminal(InputStream in, OutputStream out) {
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 64 * 1024));
     }
 
-    /// Whether standard output (1) or standard error (2) of this process is a terminal.
+    /// Whether standard input (0), output (1) or error (2) of this process is a terminal.
     public static boolean isTerminal(int output) {
         try {
             Path device = Files.readSymbolicLink(Path.of("/proc/self/fd/" + output));

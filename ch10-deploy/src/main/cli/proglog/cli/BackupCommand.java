@@ -2,9 +2,13 @@ package proglog.cli;
 
 import io.grpc.Channel;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -12,8 +16,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import proglog.FileFormat;
 import proglog.agent.Backup;
 import proglog.grpc.Terminal;
+import proglog.grpc.WaitNotice;
 
 /// `proglog backup`: saves the contents of a running cluster to a file, or checks such a file.
 @Command(
@@ -39,10 +45,16 @@ import proglog.grpc.Terminal;
         footer = {
             "  proglog backup --to monday.backup",
             "  proglog backup --certs certs --addr 127.0.0.1:8400 --to monday.backup",
-            "  proglog backup --to - | gzip > monday.backup.gz",
-            "  proglog backup --verify monday.backup"
+            "  proglog backup --to monday.backup.gz",
+            "  proglog backup --to - | zstd > monday.backup.zst",
+            "  proglog backup --verify monday.backup.gz",
+            "  zstd -dc monday.backup.zst | proglog backup --verify -"
         })
 public final class BackupCommand extends ClientCommand {
+
+    private static final Set<Path> STANDARD_OUTPUT = Set.of(Path.of("-"), Path.of("/dev/stdout"));
+    private static final int FILE_TYPE = 0xF000; // S_IFMT of stat(2)
+    private static final int PIPE = 0x1000; // S_IFIFO
 
     private final CommandContext context;
 
@@ -51,7 +63,9 @@ public final class BackupCommand extends ClientCommand {
     @Option(
             names = "--to",
             paramLabel = "<file>",
-            description = "The file to create; it must not exist. '-' is standard output.")
+            description =
+                    "The file to create; it must not exist. A name that ends in .gz gives a"
+                            + " gzip file. '-' is standard output.")
     private Optional<Path> target = Optional.empty();
 
     @Option(
@@ -59,7 +73,8 @@ public final class BackupCommand extends ClientCommand {
             paramLabel = "<file>",
             description =
                     "Instead of writing a backup, check whether this backup can be"
-                            + " restored. This needs no cluster.")
+                            + " restored: a file or a pipe, plain or gzip. '-' is standard input."
+                            + " This needs no cluster.")
     private Optional<Path> checked = Optional.empty();
 
     /// For this process's environment.
@@ -86,7 +101,11 @@ public final class BackupCommand extends ClientCommand {
         if (isToOutput() && Terminal.isTerminal(1)) {
             throw usage("a backup is not text: send standard output to a file or a pipe");
         }
-        return checked.isPresent() ? print(out(), Backup.verify(checked.get())) : super.call();
+        if (checked.isEmpty()) {
+            return super.call();
+        }
+        BackupArgument backup = new BackupArgument(checked.get());
+        return print(out(), backup.read(context.terminal(), Backup::verify));
     }
 
     private ParameterException usage(String reason) {
@@ -94,17 +113,43 @@ public final class BackupCommand extends ClientCommand {
     }
 
     private boolean isToOutput() {
-        return target.equals(Optional.of(Path.of("-")));
+        return target.filter(STANDARD_OUTPUT::contains).isPresent();
     }
 
     @Override
     int run(ClusterConnection cluster) throws IOException {
-        Channel channel = BackupProgress.shownFor(channel(cluster));
+        String summary = write(BackupProgress.shownFor(channel(cluster)), target.orElseThrow());
+        WaitNotice.end();
+        return print(isToOutput() ? err() : out(), summary);
+    }
+
+    private String write(Channel channel, Path file) throws IOException {
         if (isToOutput()) {
-            String summary = Backup.write(channel, context.terminal().out());
-            return print(command.commandLine().getErr(), summary);
+            return Backup.write(channel, context.terminal().out());
         }
-        return print(out(), Backup.write(channel, target.orElseThrow()));
+        if (isPipe(file)) {
+            try (OutputStream pipe = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
+                return Backup.write(channel, pipe);
+            }
+        }
+        FileFormat.ofName(file)
+                .filter(format -> format != FileFormat.GZIP && format != FileFormat.BACKUP)
+                .ifPresent(format ->
+                        note(
+                                "warning: %s will be a plain backup, not %s; use a name that ends in .gz, or --to - and a pipe"
+                                        .formatted(file, format.description())));
+        return Backup.write(channel, file);
+    }
+
+    // Not any special file: a backup must not overwrite a disk.
+    private static boolean isPipe(Path file) throws IOException {
+        return Files.exists(file)
+                && file.getFileSystem().supportedFileAttributeViews().contains("unix")
+                && ((int) Files.getAttribute(file, "unix:mode") & FILE_TYPE) == PIPE;
+    }
+
+    private PrintWriter err() {
+        return command.commandLine().getErr();
     }
 
     private static int print(PrintWriter reader, String summary) {

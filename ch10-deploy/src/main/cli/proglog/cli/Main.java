@@ -136,7 +136,9 @@ public final class Main {
         commands.put("serve", ServeCommand::commandLine);
         commands.put("config", ConfigCommand::commandLine);
         commands.put("backup", () -> new BackupCommand(context));
-        commands.put("restore", RestoreCommand::commandLine);
+        commands.put(
+                "restore",
+                () -> SettingsCommand.commandLine(new RestoreCommand(context.terminal())));
         commands.put("recover", RecoverCommand::commandLine);
         return commands;
     }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Restore;
+import proglog.grpc.Terminal;
 
 /// `proglog restore`: creates the first node of a new cluster from a backup.
 @Command(
@@ -27,15 +28,32 @@ import proglog.agent.Restore;
             "2:unknown setting or invalid value"
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  proglog restore --from monday.backup --config-file a.yaml"})
+        footer = {
+            "  proglog restore --from monday.backup --config-file a.yaml",
+            "  zstd -dc monday.backup.zst | proglog restore --from - --config-file a.yaml",
+            "  proglog up --restore monday.backup.gz    # into a local cluster"
+        })
 public final class RestoreCommand extends SettingsCommand {
 
     @Option(
             names = "--from",
             required = true,
             paramLabel = "<file>",
-            description = "File written by `proglog backup`.")
+            description =
+                    "What `proglog backup` has written: a file or a pipe, plain or gzip."
+                            + " '-' is standard input.")
     private Path file = Path.of("");
+
+    private final Terminal terminal;
+
+    /// For this process's standard input.
+    public RestoreCommand() {
+        this(Terminal.system());
+    }
+
+    RestoreCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     /// The command, for use alone or as a subcommand of `proglog`.
     public static CommandLine commandLine() {
@@ -44,6 +62,7 @@ public final class RestoreCommand extends SettingsCommand {
 
     @Override
     void run(Configuration settings) throws IOException {
-        print(new Restore(AgentConfig.of(settings)).from(file));
+        Restore restore = new Restore(AgentConfig.of(settings));
+        print(new BackupArgument(file).read(terminal, restore::from));
     }
 }

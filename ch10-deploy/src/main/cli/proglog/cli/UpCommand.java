@@ -11,7 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import proglog.VisibleText;
+import proglog.agent.AgentConfig;
+import proglog.agent.Configuration;
+import proglog.agent.Restore;
 import proglog.agent.Setting;
 import proglog.consensus.EngineKind;
 import proglog.grpc.WaitNotice;
@@ -38,13 +43,15 @@ import proglog.security.CertsCommand;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all nodes have joined and know the leader",
-            "1:a port is in use, or a node cannot start; no node was left running",
+            "1:a port is in use, the backup cannot be restored, or a node cannot start;"
+                    + " no node was left running",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog up",
             "  ./proglog up 5",
+            "  ./proglog up --restore monday.backup.gz",
             "  PROGLOG_ENGINE=course ./proglog up",
             "  PROGLOG_ELECTION_TIMEOUT=300ms ./proglog up",
             "  PROGLOG_PORT=9400 PROGLOG_CLUSTER_DIR=/tmp/second ./proglog up 1"
@@ -56,6 +63,14 @@ final class UpCommand extends LocalCommand {
             paramLabel = "<n>",
             description = "Number of nodes. Default: the existing number, or 3.")
     private Optional<Integer> nodes = Optional.empty();
+
+    @Option(
+            names = "--restore",
+            paramLabel = "<file>",
+            description =
+                    "Create the cluster from this backup: a file or a pipe, plain or gzip."
+                            + " '-' is standard input. There must be no cluster yet.")
+    private Optional<Path> backup = Optional.empty();
 
     UpCommand(CommandContext context) {
         super(context);
@@ -110,6 +125,10 @@ final class UpCommand extends LocalCommand {
                     settings);
         }
         ClusterPlan there = existing.get();
+        require(
+                backup.isEmpty(),
+                there,
+                "to restore a backup, delete it first: ./proglog down --delete");
         int wantedPort = port.orElse(there.port());
         int wantedNodes = nodes.orElse(there.nodes());
         require(
@@ -183,7 +202,27 @@ final class UpCommand extends LocalCommand {
         }
         // The cluster gets its own copy, so that changes to it do not affect the chapters.
         SuppliedAccessList.of(context()).copyTo(directory.accessModel(), directory.accessPolicy());
+        if (backup.isPresent()) { // before the plan is saved, so that a failure leaves no cluster
+            out().println(VisibleText.line(restore(new BackupArgument(backup.get()), plan)));
+            out().flush();
+            WaitNotice.waitFor("the nodes to start");
+        }
         directory.write(plan);
+    }
+
+    // The first node gets the data, and the others copy it when they join.
+    private String restore(BackupArgument from, ClusterPlan plan) throws IOException {
+        List<LocalNode> all = directory().nodes(plan);
+        Optional<TakenPort> taken = TakenPort.findAll(all);
+        if (taken.isPresent()) {
+            throw new IOException(taken.get().message());
+        }
+        LocalNode first = all.getFirst();
+        Files.createDirectories(first.folder());
+        Files.writeString(first.settings(), first.yaml(directory(), all, plan));
+        Map<Setting, String> flags = Map.of(Setting.CONFIG_FILE, first.settings().toString());
+        Restore restore = new Restore(AgentConfig.of(Configuration.read(flags, Map.of())));
+        return from.read(context().terminal(), restore::from);
     }
 
     private void makeCertificates(Path folder) throws IOException {

@@ -10,10 +10,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
+import java.util.zip.GZIPOutputStream;
+import proglog.FileFormat;
 
 /// Writes a [BackupFile] to a stream, or to a file that gets its name once it is complete and
 /// synced. Not thread-safe.
 final class BackupWriter implements AutoCloseable {
+
+    private static final int GZIP_BUFFER_BYTES = 128 * 1024;
 
     private final Optional<PartialFile> file;
     private final OutputStream target;
@@ -32,9 +36,18 @@ final class BackupWriter implements AutoCloseable {
     }
 
     /// Starts writing `target`, which must not exist. Only its owner may read it, as with the log.
+    /// A file whose name ends in `.gz` is compressed.
     static BackupWriter create(Path target) throws IOException {
         PartialFile file = PartialFile.create(target);
-        return new BackupWriter(Optional.of(file), Files.newOutputStream(file.path())).begin();
+        OutputStream out = Files.newOutputStream(file.path());
+        return new BackupWriter(
+                        Optional.of(file),
+                        compresses(target) ? new GZIPOutputStream(out, GZIP_BUFFER_BYTES) : out)
+                .begin();
+    }
+
+    static boolean compresses(Path target) {
+        return FileFormat.ofName(target).equals(Optional.of(FileFormat.GZIP));
     }
 
     /// Starts writing to `target`, which the caller closes.

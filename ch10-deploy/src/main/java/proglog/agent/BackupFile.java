@@ -6,11 +6,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UTFDataFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipException;
 import proglog.Task;
 import proglog.storage.DurableFiles;
 
@@ -22,7 +24,10 @@ import proglog.storage.DurableFiles;
 /// ```
 ///
 /// The checksum, CRC32C as a long, covers everything before it.
-record BackupFile(Path path) {
+///
+/// @param path its name in messages
+/// @param opener opens its bytes, which may come from a pipe
+record BackupFile(Path path, BackupSource.Opener opener) {
 
     static final int MAGIC = 0x504C424B; // PLBK
     static final int VERSION = 1;
@@ -30,7 +35,10 @@ record BackupFile(Path path) {
     static final int END = 0;
 
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9._]{0,99}";
-    private static final int CHUNK_BYTES = 256 * 1024;
+
+    BackupFile(Path path) {
+        this(path, () -> Files.newInputStream(path));
+    }
 
     /// The size of a backup.
     ///
@@ -45,15 +53,13 @@ record BackupFile(Path path) {
         }
     }
 
-    /// Reads the whole file; fails unless it is complete and its checksum matches.
-    Content verify() throws IOException {
-        return read((_, size, content) -> {
-            content.skipNBytes(size);
-        });
+    /// Gives each file to `check`; fails unless the backup is complete and its checksum matches.
+    Content verify(FileReader check) throws IOException {
+        return read(check);
     }
 
-    /// Extracts the files into `folder` and syncs them.
-    void unpack(Path folder) throws IOException {
+    /// The same, and extracts the files into `folder` and syncs them.
+    void unpack(Path folder, FileReader check) throws IOException {
         var _ =
                 read((name, size, content) -> {
                     Path target = folder.resolve(name);
@@ -62,14 +68,14 @@ record BackupFile(Path path) {
                                     target,
                                     StandardOpenOption.CREATE_NEW,
                                     StandardOpenOption.WRITE)) {
-                        copy(content, size, out);
+                        check.read(name, size, new ObservedInput(content, size, out::write));
                     }
                     DurableFiles.sync(target);
                 });
         DurableFiles.syncDirectory(folder);
     }
 
-    private interface FileReader {
+    interface FileReader {
 
         /// Reads the `size` bytes of the file `name` from `content`.
         void read(String name, long size, InputStream content) throws IOException;
@@ -78,15 +84,16 @@ record BackupFile(Path path) {
     @Task("10.4")
     private Content read(FileReader reader) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (DataInputStream plain =
-                new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
+        try (DataInputStream plain = new DataInputStream(new BufferedInputStream(opener.open()))) {
             DataInputStream in = new DataInputStream(new CheckedInputStream(plain, checksum));
             requireVersion(in);
             int files = 0;
             long bytes = 0;
             for (int kind = in.readUnsignedByte(); kind == FILE; kind = in.readUnsignedByte()) {
                 String name = in.readUTF();
-                requireName(name);
+                if (!name.matches(NAME)) {
+                    throw damaged();
+                }
                 long size = in.readLong();
                 reader.read(name, size, in);
                 files++;
@@ -98,7 +105,7 @@ record BackupFile(Path path) {
                 throw damaged();
             }
             return new Content(files, bytes);
-        } catch (EOFException _) {
+        } catch (EOFException | UTFDataFormatException | ZipException _) {
             throw damaged();
         }
     }
@@ -116,19 +123,7 @@ record BackupFile(Path path) {
         }
     }
 
-    private IOException damaged() {
+    IOException damaged() {
         return new IOException("%s is damaged or not complete".formatted(path));
-    }
-
-    private static void copy(InputStream from, long size, OutputStream to) throws IOException {
-        byte[] chunk = new byte[CHUNK_BYTES];
-        for (long left = size; left > 0; ) {
-            int count = from.read(chunk, 0, (int) Math.min(left, chunk.length));
-            if (count < 0) {
-                throw new EOFException();
-            }
-            to.write(chunk, 0, count);
-            left -= count;
-        }
     }
 }

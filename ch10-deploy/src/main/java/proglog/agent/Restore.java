@@ -17,15 +17,23 @@ import proglog.named.StoppedLogs;
 public record Restore(AgentConfig config) {
 
     /// Creates the first node of a new cluster from a backup; other nodes can join it. The data
-    /// directory must be empty. Verifies the whole backup before it writes anything.
+    /// directory must be empty, and is empty again after a failure.
     public String from(Path backup) throws IOException {
+        return from(BackupSource.of(backup));
+    }
+
+    /// The same from a file or a pipe.
+    public String from(BackupSource backup) throws IOException {
         requireJRaft();
-        new DataDirectory(config.data()).prepare();
-        BackupFile file = new BackupFile(backup);
-        String contents = new BackupCheck(backup).contents();
+        DataDirectory data = new DataDirectory(config.data());
+        data.prepare();
         NodeFiles files = new NodeFiles(config.data());
         Path incoming = files.beginRestore();
-        file.unpack(incoming);
+        return data.clearIfFails(() -> restore(backup, files, incoming));
+    }
+
+    private String restore(BackupSource backup, NodeFiles files, Path incoming) throws IOException {
+        String contents = BackupCheck.unpack(backup, incoming);
         List<Bytes> commands = new ArrayList<>(NamedBackups.restore(incoming, namedLogs()));
         commands.add(PositionCommand.newLogId());
         var _ = files.finishRestore(config.node().consensus(), config.node().clusterId(), commands);

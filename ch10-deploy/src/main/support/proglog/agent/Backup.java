@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import proglog.CommitLogException;
 import proglog.agent.v1.BackupResponse;
@@ -16,15 +17,19 @@ public final class Backup {
 
     private Backup() {}
 
-    /// Requests a backup from the node behind `channel` and writes it to `file`. The file gets its
-    /// name once it is complete, checked and synced. Returns a one-line summary.
+    /// Requests a backup from the node behind `channel` and writes it to `file`, with gzip if its
+    /// name ends in `.gz`. The file gets its name once it is complete, checked and synced. Returns
+    /// a one-line summary.
     public static String write(Channel channel, Path file) throws IOException {
         try (BackupWriter writer = BackupWriter.create(file)) {
-            return text(file.toString(), receive(channel, writer));
+            String summary = text(file.toString(), receive(channel, writer));
+            return BackupWriter.compresses(file)
+                    ? "%s, compressed to %s".formatted(summary, Files.size(file))
+                    : summary;
         }
     }
 
-    /// The same to a stream, which stays open. After a failure the stream lacks the end of a
+    /// Writes a backup to a stream, which stays open. After a failure the stream lacks the end of a
     /// backup, so nothing accepts it.
     public static String write(Channel channel, OutputStream target) throws IOException {
         try (BackupWriter writer = BackupWriter.to(target)) {
@@ -34,7 +39,13 @@ public final class Backup {
 
     /// Reads all of `file`, and fails unless it can be restored. Returns a one-line summary.
     public static String verify(Path file) throws IOException {
-        return "%s can be restored: it has %s".formatted(file, new BackupCheck(file).contents());
+        return verify(BackupSource.of(file));
+    }
+
+    /// The same for a file or a pipe.
+    public static String verify(BackupSource source) throws IOException {
+        return "%s can be restored: it has %s"
+                .formatted(source.file().path(), BackupCheck.verify(source));
     }
 
     private static BackupFile.Content receive(Channel channel, BackupWriter writer)

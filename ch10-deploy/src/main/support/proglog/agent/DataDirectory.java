@@ -1,10 +1,13 @@
 package proglog.agent;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /// A node's data directory. Immutable.
 record DataDirectory(Path path) {
@@ -23,6 +26,43 @@ record DataDirectory(Path path) {
                     "the data directory %s cannot be written to: %s"
                             .formatted(path, reason(failure)),
                     failure);
+        }
+    }
+
+    /// Writes to the directory, and returns a summary.
+    interface Filling {
+        String run() throws IOException;
+    }
+
+    /// Runs `filling`, which has found the directory empty, and empties it again after a failure.
+    String clearIfFails(Filling filling) throws IOException {
+        try {
+            return filling.run();
+        } catch (IOException | RuntimeException failure) {
+            clearAfter(failure);
+            throw failure;
+        }
+    }
+
+    // The file that marks a restore as unfinished is deleted after the subdirectories, so that no
+    // node starts from a remainder.
+    private void clearAfter(Exception failure) {
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.sorted(Comparator.comparing(Files::isRegularFile)).toList()) {
+                if (!entry.endsWith("lost+found")) {
+                    delete(entry);
+                }
+            }
+        } catch (IOException | UncheckedIOException other) {
+            failure.addSuppressed(other);
+        }
+    }
+
+    private static void delete(Path tree) throws IOException {
+        try (Stream<Path> files = Files.walk(tree)) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
+            }
         }
     }
 

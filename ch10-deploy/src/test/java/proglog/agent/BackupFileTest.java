@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A damaged or incomplete backup is rejected.
 final class BackupFileTest {
 
+    static final BackupFile.FileReader SKIP = (_, size, content) -> content.skipNBytes(size);
+
     @TempDir private Path folder;
 
     @Test
@@ -24,7 +26,7 @@ final class BackupFileTest {
         Path file = write();
         Path target = Files.createDirectory(folder.resolve("target"));
 
-        new BackupFile(file).unpack(target);
+        new BackupFile(file).unpack(target, SKIP);
 
         assertThat(target.resolve("state")).hasContent("one");
         assertThat(target.resolve("empty")).isEmptyFile();
@@ -39,7 +41,7 @@ final class BackupFileTest {
         for (int length = 0; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
 
-            assertThatThrownBy(() -> new BackupFile(file).verify())
+            assertThatThrownBy(() -> new BackupFile(file).verify(SKIP))
                     .hasMessage("%s is damaged or not complete", file);
         }
     }
@@ -54,10 +56,11 @@ final class BackupFileTest {
             changed[at] ^= 1;
             Files.write(file, changed);
 
-            assertThatThrownBy(() -> new BackupFile(file).verify()).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> new BackupFile(file).verify(SKIP))
+                    .isInstanceOf(IOException.class);
         }
         Files.write(file, Arrays.copyOf(whole, whole.length + 1));
-        assertThatThrownBy(() -> new BackupFile(file).verify()).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> new BackupFile(file).verify(SKIP)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -67,7 +70,7 @@ final class BackupFileTest {
         newer[7] = 2;
         Path file = Files.write(folder.resolve("newer"), newer);
 
-        assertThatThrownBy(() -> new BackupFile(file).verify())
+        assertThatThrownBy(() -> new BackupFile(file).verify(SKIP))
                 .hasMessage("%s is a backup of version 2, this program reads version 1", file);
     }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ final class CheckedBackupTest {
         this.file = folder.resolve("x.backup");
         Unzipped.into(root, CheckedBackupTest.class, "backup-with-hole-9ac89fc7.zip");
         Path unpacked = Files.createDirectory(root.resolve("files"));
-        new BackupFile(root.resolve("hole.backup")).unpack(unpacked);
+        new BackupFile(root.resolve("hole.backup")).unpack(unpacked, BackupFileTest.SKIP);
         try (Stream<Path> files = Files.list(unpacked)) {
             for (Path one : files.toList()) {
                 sent.put(String.valueOf(one.getFileName()), Files.readAllBytes(one));
@@ -79,6 +80,18 @@ final class CheckedBackupTest {
 
         assertThat(Backup.verify(file)).endsWith("can be restored: it has the records [0, 1050)");
         assertThat(file).hasBinaryContent(stream.toByteArray());
+    }
+
+    @Test
+    void aFileNamedGzIsCompressed() throws IOException {
+        Path compressed = folder.resolve("x.backup.gz");
+
+        Backup.write(channel, file);
+        Backup.write(channel, compressed);
+
+        try (var in = new GZIPInputStream(Files.newInputStream(compressed))) {
+            assertThat(file).hasBinaryContent(in.readAllBytes());
+        }
     }
 
     @Test

@@ -1,0 +1,106 @@
+package proglog.agent;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.zip.GZIPInputStream;
+import proglog.FileFormat;
+
+/// Where a backup is read from: a file or a pipe, plain or compressed with gzip. It is read once,
+/// from its start to its end. Not thread-safe.
+public final class BackupSource {
+
+    private static final int BUFFER_BYTES = 128 * 1024;
+
+    interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    private final Path name;
+    private final Opener bytes;
+    private final LongConsumer progress;
+
+    private BackupSource(Path name, Opener bytes, LongConsumer progress) {
+        this.name = name;
+        this.bytes = bytes;
+        this.progress = progress;
+    }
+
+    /// The backup in `file`, which may be a named pipe.
+    public static BackupSource of(Path file) {
+        return new BackupSource(file, () -> open(file), _ -> {});
+    }
+
+    /// The backup in `standardInput`, which is closed when it has been read.
+    public static BackupSource of(InputStream standardInput) {
+        return new BackupSource(Path.of("standard input"), () -> standardInput, _ -> {});
+    }
+
+    /// The same source; `progress` gets the size of each chunk that is read, before decompression.
+    public BackupSource reportingTo(LongConsumer progress) {
+        return new BackupSource(name, bytes, progress);
+    }
+
+    BackupFile file() {
+        return new BackupFile(name, this::decompressed);
+    }
+
+    private static InputStream open(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException(
+                    "%s is a directory, not a file written by proglog backup".formatted(file));
+        }
+        return Files.newInputStream(file);
+    }
+
+    private InputStream decompressed() throws IOException {
+        InputStream in = new ObservedInput(bytes.open(), (_, _, count) -> progress.accept(count));
+        try {
+            PushbackInputStream content = new PushbackInputStream(in, FileFormat.HEAD_BYTES);
+            Optional<FileFormat> format = peek(content);
+            boolean isGzip = format.equals(Optional.of(FileFormat.GZIP));
+            if (isGzip) {
+                in = new GZIPInputStream(content, BUFFER_BYTES);
+                content = new PushbackInputStream(in, FileFormat.HEAD_BYTES);
+                format = peek(content);
+            }
+            if (format.isPresent() && format.get() != FileFormat.BACKUP) {
+                throw unreadable(format.get(), isGzip);
+            }
+            return content;
+        } catch (IOException failure) {
+            in.close();
+            throw failure;
+        }
+    }
+
+    private Optional<FileFormat> peek(PushbackInputStream in) throws IOException {
+        byte[] head = in.readNBytes(FileFormat.HEAD_BYTES);
+        if (head.length == 0) {
+            throw new IOException("%s is empty, so it is not a backup".formatted(name));
+        }
+        in.unread(head);
+        return FileFormat.of(head);
+    }
+
+    private IOException unreadable(FileFormat format, boolean isInGzip) {
+        Optional<Path> file = Optional.of(name).filter(Files::isRegularFile);
+        String command =
+                isInGzip
+                        ? FileFormat.GZIP.reader(file)
+                                + " | "
+                                + format.reader(Optional.of(Path.of("-")))
+                        : format.reader(file);
+        return new IOException(
+                "%s is %s%s; pipe the backup in, with - as its name: %s | proglog ..."
+                        .formatted(
+                                name,
+                                format.description(),
+                                isInGzip ? " in a gzip file" : "",
+                                command));
+    }
+}
