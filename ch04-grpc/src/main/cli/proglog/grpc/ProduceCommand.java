@@ -7,8 +7,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import proglog.FailureText;
 import proglog.OutcomeUnknownException;
 import proglog.StandardOutput;
+import proglog.VisibleText;
 
 /// `proglog produce`: appends each line of its input as a record.
 @Command(
@@ -62,6 +64,7 @@ public final class ProduceCommand implements Callable<Integer> {
         if (server.readsJson()) {
             options.expectJson();
         }
+        options.warnTo(this::warnOfInput);
         PendingOffsets pending = new PendingOffsets();
         DispensableOutput out = new DispensableOutput(terminal.out());
         try (LogConnection connection = server.connect();
@@ -114,8 +117,12 @@ public final class ProduceCommand implements Callable<Integer> {
                                         .formatted(pending.storedLater());
         throw new OutcomeUnknownException(
                 "the first %s %ss are appended, %s: %s"
-                        .formatted(pending.stored(), options.unit(), rest, failure.getMessage()),
+                        .formatted(pending.stored(), options.unit(), rest, FailureText.of(failure)),
                 failure);
+    }
+
+    private void warnOfInput(String warning) {
+        spec.commandLine().getErr().println("proglog: warning: " + VisibleText.line(warning));
     }
 
     private void warn(IOException lost) {
@@ -123,7 +130,7 @@ public final class ProduceCommand implements Callable<Integer> {
                 .getErr()
                 .println(
                         "proglog: all %ss are appended, but their offsets could not be printed: %s"
-                                .formatted(options.unit(), lost.getMessage()));
+                                .formatted(options.unit(), FailureText.of(lost)));
     }
 
     // The outermost frame of its thread.

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -20,6 +21,7 @@ import proglog.Bytes;
 public final class ProduceOptions {
 
     private static final Bytes LINE_FEED = Bytes.utf8("\n");
+    private static final Path STANDARD_INPUT = Path.of("-");
     private static final int LONGEST_ESCAPE = 6; // bytes of JSON for one byte of a value
 
     /// Where a record ends; by default at each line feed.
@@ -60,7 +62,9 @@ public final class ProduceOptions {
 
     @Parameters(
             paramLabel = "<file>",
-            description = "Files to read, one after the other. Default: standard input.")
+            description =
+                    "Files to read, one after the other; '-' is standard input, which is"
+                            + " the default.")
     private List<Path> files = List.of();
 
     @Option(
@@ -75,6 +79,7 @@ public final class ProduceOptions {
 
     private Optional<Bytes> keyDelimiter = Optional.empty();
     private boolean isJson;
+    private Consumer<String> warnings = _ -> {};
 
     /// Takes the lines of the input.
     @FunctionalInterface
@@ -91,10 +96,17 @@ public final class ProduceOptions {
     public long size() throws IOException {
         long size = 0;
         for (Path file : files) {
+            if (isStandardInput(file)) {
+                continue;
+            }
             if (Files.notExists(file)) {
                 throw new IOException("no file " + file);
             }
-            if (!Files.isReadable(file) || Files.isDirectory(file)) {
+            if (Files.isDirectory(file)) {
+                throw new IOException(
+                        "%1$s is a directory; name its files, as in %1$s/*".formatted(file));
+            }
+            if (!Files.isReadable(file)) {
                 throw new IOException("%s cannot be read".formatted(file));
             }
             size += Files.size(file);
@@ -112,17 +124,30 @@ public final class ProduceOptions {
         isJson = true;
     }
 
+    /// Tells `warnings` of an input that does not fit the options.
+    void warnTo(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
     /// Gives `sender` all lines of the files, or of `standardInput` if there are none.
     public void sendLines(InputStream standardInput, LineSender sender)
             throws IOException, InterruptedException {
         if (files.isEmpty()) {
-            var _ = sendAll(standardInput, sender);
+            var _ = sendAll(standardInput, Optional.empty(), sender);
         }
         for (Path file : files) {
-            if (!sendAll(file, sender)) {
+            boolean goesOn =
+                    isStandardInput(file)
+                            ? sendAll(standardInput, Optional.empty(), sender)
+                            : sendAll(file, sender);
+            if (!goesOn) {
                 return;
             }
         }
+    }
+
+    private static boolean isStandardInput(Path file) {
+        return file.equals(STANDARD_INPUT) && Files.notExists(file);
     }
 
     private boolean sendAll(Path file, LineSender sender) throws IOException, InterruptedException {
@@ -130,6 +155,7 @@ public final class ProduceOptions {
         try (InputStream in = Files.newInputStream(file)) {
             return sendAll(
                     in,
+                    Optional.of(file),
                     lines -> {
                         sent.addAndGet(lines.size());
                         return sender.send(lines);
@@ -144,14 +170,17 @@ public final class ProduceOptions {
         }
     }
 
-    private boolean sendAll(InputStream in, LineSender sender)
+    private boolean sendAll(InputStream in, Optional<Path> file, LineSender sender)
             throws IOException, InterruptedException {
         return keyDelimiter.isEmpty()
-                ? split(isJson ? Utf8Input.of(in) : in, sender)
-                : split(Utf8Input.of(in), new KeyedLines(keyDelimiter.get(), hasLines(), sender));
+                ? split(isJson ? Utf8Input.of(in) : in, file, sender)
+                : split(
+                        Utf8Input.of(in),
+                        file,
+                        new KeyedLines(keyDelimiter.get(), hasLines(), sender));
     }
 
-    private boolean split(InputStream in, LineSender sender)
+    private boolean split(InputStream in, Optional<Path> file, LineSender sender)
             throws IOException, InterruptedException {
         if (division.isWhole) {
             byte[] whole = in.readNBytes(LineReader.LONGEST + 1);
@@ -161,14 +190,22 @@ public final class ProduceOptions {
             return sender.send(List.of(Bytes.wrap(whole)));
         }
         int longest = LineReader.LONGEST * (isJson ? LONGEST_ESCAPE : 1);
-        LineReader lines = new LineReader(in, division.delimiter.orElse(LINE_FEED), longest);
+        InputCheck check =
+                new InputCheck(
+                        file,
+                        new InputCheck.Expected(division.delimiter, keyDelimiter, isJson),
+                        warnings);
+        LineReader lines =
+                new LineReader(check.watching(in), division.delimiter.orElse(LINE_FEED), longest);
         List<Bytes> next = lines.next();
         while (!next.isEmpty()) {
+            check.examine(next);
             if (!sender.send(next)) {
                 return false;
             }
             next = lines.next();
         }
+        check.end();
         return true;
     }
 

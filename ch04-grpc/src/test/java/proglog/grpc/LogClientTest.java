@@ -54,6 +54,16 @@ final class LogClientTest {
     }
 
     @Test
+    void warnsOfAnInputThatDoesNotFitAndStoresEveryByte() {
+        assertThat(run("one\r\ntwo\r\n", "produce", "-")).isZero();
+
+        assertThat(messages.toString())
+                .startsWith("proglog: warning: the input has lines that end in CRLF")
+                .hasLineCount(1);
+        assertThat(values()).containsExactly("one\r", "two\r");
+    }
+
+    @Test
     void producesManyLinesInOrder() {
         List<String> lines = IntStream.range(0, 20_000).mapToObj(Integer::toString).toList();
 

@@ -47,6 +47,9 @@ final class JsonMessages {
                     "appendedAt");
     private static final List<String> HEADER_FIELDS = List.of("name", "text", "base64");
 
+    private static final String ARRAY_ADVICE =
+            "write each element of the array on a line, as jq -c '.[]' does";
+
     private JsonMessages() {}
 
     /// The message in `line`; empty if the line is blank. Throws an `IllegalArgumentException` if
@@ -57,6 +60,9 @@ final class JsonMessages {
             return Optional.empty();
         }
         JsonNode record = tree(text);
+        if (record.isArray()) {
+            throw new IllegalArgumentException("a record must be a JSON object; " + ARRAY_ADVICE);
+        }
         requireFields(record, "a record", RECORD_FIELDS);
         return Optional.of(
                 new Message(
@@ -82,7 +88,9 @@ final class JsonMessages {
             return MAPPER.readTree(text);
         } catch (JacksonException malformed) {
             String advice = "write one object on each line, as jq -c does";
-            if (text.contains("\0")) {
+            if (text.strip().startsWith("[") && !text.contains("\0")) {
+                advice = ARRAY_ADVICE;
+            } else if (text.contains("\0")) {
                 advice = "if the input is in UTF-16, save it as UTF-8";
             } else if (text.strip().contains("\r")) {
                 advice = "if the lines end in \\r alone, add -D '\\r'";

@@ -19,6 +19,7 @@ final class JsonMessagesTest {
                     {"text":"a"} {"text":"b"}            | one object on each line
                     {"text":"a","text":"b"}              | invalid JSON
                     [{"text":"a"}]                       | must be a JSON object
+                    [                                    | jq -c '.[]' does
                     {"key":"a"}                          | needs "text" or "base64"
                     {"key":"YQ==","value":"YQ=="}        | no field "value"
                     {"key":7,"text":"a"}                 | "key" must be a string

@@ -72,7 +72,8 @@ final class LocalClusterTest {
             try (PipedOutputStream into = new PipedOutputStream();
                     PipedInputStream in = new PipedInputStream(into, 1024 * 1024);
                     var produced =
-                            Background.start(() -> cli.run(in, "produce", "--output", "ranges"))) {
+                            Background.start(() ->
+                                    cli.run(in, "produce", "-D", "\\n", "--output", "ranges"))) {
                 into.write(text, 0, BYTES / 2);
                 killed = leaderWithRecords(cli, produced);
                 assertThat(cli.run("kill", killed.name()).exitCode()).isZero();
