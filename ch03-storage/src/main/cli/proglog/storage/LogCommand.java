@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import proglog.FailureText;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.StandardOutput;
@@ -83,7 +84,8 @@ public final class LogCommand {
                     };
             try {
                 if (LogDirectory.list(directory).isEmpty()) {
-                    throw new IOException("no log: it holds no .store file");
+                    throw new IOException(
+                            "no log: it holds no .store file" + LogDirectory.hintBelow(directory));
                 }
                 report.begin(directory, LogDirectory.holder(directory));
                 boolean quiet = filter.frames() || !VerificationProgress.isTerminal();
@@ -125,8 +127,8 @@ public final class LogCommand {
                 return "there is no such directory";
             }
             return Files.isDirectory(directory)
-                    ? TerminalText.escape(String.valueOf(failure.getMessage()))
-                    : "it is not a directory";
+                    ? TerminalText.escape(FailureText.of(failure))
+                    : "it is not a directory" + LogDirectory.hintForFile(directory);
         }
 
         private static int exitCode(Verification.Verdict verdict) {

@@ -1,6 +1,7 @@
 package proglog.storage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The files of a log in a directory, for verification. Immutable.
 ///
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 record LogDirectory(List<SegmentFiles> segments, List<Finding> findings) {
 
     private static final Pattern FILE = Pattern.compile("(.*)\\.(store|index|store\\.tmp)");
+    private static final int HINT_DEPTH = 6; // from a local cluster to the stores of a named log
     private static final Pattern HOLDER = Pattern.compile("process (\\d{1,18}) .*");
 
     /// The files as far as the last segment that there is now.
@@ -59,6 +62,41 @@ record LogDirectory(List<SegmentFiles> segments, List<Finding> findings) {
     /// Whether there are no files of a log.
     boolean isEmpty() {
         return segments.isEmpty() && findings.isEmpty();
+    }
+
+    /// For a `directory` without a log, such as that of a node: names the logs below it.
+    static String hintBelow(Path directory) {
+        try (Stream<Path> stores =
+                Files.find(
+                        directory, HINT_DEPTH, (file, _) -> file.toString().endsWith(".store"))) {
+            List<String> logs =
+                    stores.map(file -> file.resolveSibling("").normalize())
+                            .filter(log ->
+                                    !directory.relativize(log).toString().contains("snapshots"))
+                            .map(Path::toString)
+                            .distinct()
+                            .sorted()
+                            .toList();
+            return switch (logs.size()) {
+                case 0 -> "";
+                case 1 -> "; there is a log in " + logs.getFirst();
+                default ->
+                        "; there are %s logs below it, such as %s and %s"
+                                .formatted(logs.size(), logs.getFirst(), logs.getLast());
+            };
+        } catch (IOException | UncheckedIOException _) { // the failure itself is reported
+            return "";
+        }
+    }
+
+    /// For a `file` in place of a directory: says what to do with it.
+    static String hintForFile(Path file) {
+        if (FILE.matcher(file.toString()).matches()) {
+            return "; name the directory that holds it";
+        }
+        return file.toString().matches(".*\\.backup(\\.gz)?")
+                ? "; check a backup with proglog backup --verify"
+                : "";
     }
 
     private static void place(

@@ -83,10 +83,16 @@ final class LogCommandTest {
         assertThat(err).endsWith("absent cannot be read: there is no such directory\n");
 
         assertThat(run("verify", log.store(0))).isEqualTo(3);
-        assertThat(err).endsWith("store cannot be read: it is not a directory\n");
+        assertThat(err)
+                .endsWith(
+                        "store cannot be read: it is not a directory; name the directory that holds"
+                                + " it\n");
 
         assertThat(run("dump", folder)).isEqualTo(3);
-        assertThat(err).endsWith(" cannot be read: no log: it holds no .store file\n");
+        assertThat(err)
+                .endsWith(
+                        " cannot be read: no log: it holds no .store file; there is a log in %s\n"
+                                .formatted(log.store(0).getParent()));
         assertThat(out).isEmpty();
     }
 

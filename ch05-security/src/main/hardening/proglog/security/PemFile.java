@@ -10,10 +10,16 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A file in PEM format with certificates, a private key, or both. Each exception names the file.
 /// Immutable.
 record PemFile(Path path, String text) {
+
+    // In the decoded text, only the ASCII bytes of a binary file are left. PKCS#12 is a sequence
+    // that begins with the integer 3, and JKS has its version after four other bytes.
+    private static final Pattern PKCS_12 = Pattern.compile("(?s)0.{1,4}\\x02\\x01\\x03");
+    private static final Pattern JKS = Pattern.compile("\\uFFFD{2,4}\\x00{3}[\\x01\\x02]");
 
     static PemFile in(FileContents contents, Path path) {
         return new PemFile(path, contents.text(path));
@@ -26,7 +32,7 @@ record PemFile(Path path, String text) {
             certificates.add(parse(part::certificate));
         }
         if (certificates.isEmpty()) {
-            throw new IOException(path + " holds no certificate" + hint());
+            throw new IOException(path + " holds no certificate" + hint("x509"));
         }
         return certificates;
     }
@@ -41,10 +47,12 @@ record PemFile(Path path, String text) {
     PrivateKey privateKey() throws IOException {
         Optional<PemPart> key = PemPart.in(text).filter(PemPart::isPrivateKey).findFirst();
         if (key.isEmpty()) {
-            throw new IOException(path + " holds no private key" + hint());
+            throw new IOException(path + " holds no private key" + hint("pkey"));
         }
         if (key.get().isEncrypted()) {
-            throw new IOException(path + " is encrypted; a key without a passphrase is needed");
+            throw new IOException(
+                    "%1$s is encrypted; a key without a passphrase is needed: openssl pkey -in %1$s"
+                            .formatted(path));
         }
         return parse(key.get()::privateKey);
     }
@@ -63,10 +71,35 @@ record PemFile(Path path, String text) {
         }
     }
 
-    // Windows exports certificates in this format by default.
-    private String hint() {
-        boolean isBinary = text.startsWith("0") && text.contains(FileContents.UNREADABLE);
-        return isBinary ? ": it is binary (DER); convert it to PEM, for example with openssl" : "";
+    // What the file holds instead. `tool` is the command of OpenSSL for what was expected.
+    private String hint(String tool) {
+        List<PemPart> parts = PemPart.in(text).toList();
+        if (parts.stream().anyMatch(part -> part.isCertificate() || part.isPrivateKey())) {
+            return ", but a %s; are the certificate and the key swapped?"
+                    .formatted(
+                            parts.stream().anyMatch(PemPart::isCertificate)
+                                    ? "certificate"
+                                    : "private key");
+        }
+        if (!parts.isEmpty()) {
+            String type = parts.getFirst().type();
+            return type.equals("PKCS7")
+                    ? ": it is PKCS#7; convert it with openssl pkcs7 -print_certs -in " + path
+                    : ", but a part of the type '%s'".formatted(LogText.of(type));
+        }
+        if (PKCS_12.matcher(text).lookingAt()) {
+            return ": it is a PKCS#12 key store; convert it to PEM with openssl pkcs12 -nodes -in "
+                    + path;
+        }
+        if (JKS.matcher(text).lookingAt()) {
+            return ": it is a Java key store; convert it to PKCS#12 with keytool -importkeystore,"
+                    + " and that to PEM with openssl pkcs12 -nodes";
+        }
+        // Windows exports certificates in this format by default.
+        return text.startsWith("0") && text.contains(FileContents.UNREADABLE)
+                ? ": it is binary (DER); convert it to PEM with openssl %s -inform DER -in %s"
+                        .formatted(tool, path)
+                : "";
     }
 
     static String textOf(X509Certificate certificate) {

@@ -112,7 +112,10 @@ final class MutualTlsTest {
                 """);
 
         assertThatThrownBy(() -> MutualTls.open(files))
-                .hasMessage("%s is encrypted; a key without a passphrase is needed", files.key());
+                .hasMessage(
+                        "%1$s is encrypted; a key without a passphrase is needed: openssl pkey -in"
+                                + " %1$s",
+                        files.key());
     }
 
     @Test

@@ -3,10 +3,13 @@ package proglog.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
@@ -47,10 +50,27 @@ final class PemFileTest {
 
         assertThatThrownBy(onlyAKey::certificates)
                 .isInstanceOf(IOException.class)
-                .hasMessage("file.pem holds no certificate");
+                .hasMessage(
+                        "file.pem holds no certificate, but a private key; are the certificate and"
+                                + " the key swapped?");
         assertThatThrownBy(onlyACertificate::privateKey)
                 .isInstanceOf(IOException.class)
-                .hasMessage("file.pem holds no private key");
+                .hasMessage(
+                        "file.pem holds no private key, but a certificate; are the certificate and"
+                                + " the key swapped?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PKCS12, openssl pkcs12 -nodes -in file.pem", "JKS, keytool -importkeystore"})
+    void saysHowToConvertAKeyStore(String type, String command) throws Exception {
+        KeyStore store = KeyStore.getInstance(type);
+        store.load(null, null);
+        store.setCertificateEntry("server", server.certificate());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        store.store(bytes, "secret".toCharArray());
+
+        assertThatThrownBy(new PemFile(FILE, bytes.toString(StandardCharsets.UTF_8))::certificates)
+                .hasMessageContaining(command);
     }
 
     @Test

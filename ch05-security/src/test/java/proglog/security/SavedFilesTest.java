@@ -212,8 +212,8 @@ final class SavedFilesTest {
 
         assertThatThrownBy(() -> MutualTls.open(files))
                 .hasMessage(
-                        "%s holds no certificate: it is binary (DER); convert it to PEM, for"
-                                + " example with openssl",
+                        "%1$s holds no certificate: it is binary (DER); convert it to PEM with"
+                                + " openssl x509 -inform DER -in %1$s",
                         files.certificate());
     }
 }

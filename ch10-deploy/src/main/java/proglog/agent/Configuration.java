@@ -105,11 +105,7 @@ public final class Configuration {
             Path usual = Path.of(Setting.CONFIG_FILE.fallback());
             return Files.exists(usual) ? new YamlFile(usual).read() : Map.of();
         }
-        Path path = Path.of(named.text());
-        if (!Files.isRegularFile(path)) {
-            throw new ConfigurationException("no file %s (%s)".formatted(path, named.origin()));
-        }
-        return new YamlFile(path).read();
+        return YamlFile.named(named).read();
     }
 
     private static void requireReadable(Setting setting, Given given) {

@@ -26,6 +26,19 @@ record YamlFile(Path path) {
 
     private static final int MAX_BYTES = 1024 * 1024;
 
+    /// The file that the user has named, which may be a pipe. Fails unless it exists.
+    static YamlFile named(Given name) {
+        Path path = Path.of(name.text());
+        if (!Files.exists(path)) {
+            throw new ConfigurationException("no file %s (%s)".formatted(path, name.origin()));
+        }
+        if (Files.isDirectory(path)) {
+            throw new ConfigurationException(
+                    "%s is a directory (%s)".formatted(path, name.origin()));
+        }
+        return new YamlFile(path);
+    }
+
     /// Reads the settings.
     Map<Setting, Given> read() throws IOException {
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);

@@ -123,6 +123,13 @@ final class ConfigurationTest {
     }
 
     @Test
+    void aDirectoryIsNotAFileOfSettings() {
+        flags.put(Setting.CONFIG_FILE, folder.toString());
+
+        assertThatThrownBy(this::read).hasMessage("%s is a directory (--config-file)", folder);
+    }
+
+    @Test
     void aFileThatIsNamedMustExist() {
         Path missing = folder.resolve("missing.yaml");
         flags.put(Setting.CONFIG_FILE, missing.toString());
