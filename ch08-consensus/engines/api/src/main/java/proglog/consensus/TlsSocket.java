@@ -213,13 +213,9 @@ final class TlsSocket implements Closeable {
         }
         check(result);
         if (result.getHandshakeStatus() != NOT_HANDSHAKING) {
+            // If the socket is full, the response to a key update follows with the backlog. To wait
+            // for room here would deadlock with a peer that does the same.
             settle();
-            while (isBehind && tls.getHandshakeStatus() == NEED_WRAP) { // it decrypts no more
-                key.interestOps(SelectionKey.OP_WRITE);
-                await(patience);
-                key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
-                flush();
-            }
         }
     }
 

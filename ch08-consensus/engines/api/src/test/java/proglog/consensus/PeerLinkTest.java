@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ final class PeerLinkTest {
     private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int MIB = 1024 * 1024;
+    private static final int SMALL_BUFFER = 16 * 1024; // far less than a TlsSocket writes at once
 
     @TempDir private static Path folder;
     private static TestCertificates ours;
@@ -248,6 +251,54 @@ final class PeerLinkTest {
 
             assertThat(answers.next()).isEqualTo(frame);
         }
+    }
+
+    @Test
+    void goesOnWhenBothEndsAreFullAndChangeTheirKeys() throws Exception {
+        ServerSocketChannel port = closed(ServerSocketChannel.open());
+        SocketChannel caller = SocketChannel.open();
+        port.setOption(StandardSocketOptions.SO_RCVBUF, SMALL_BUFFER);
+        caller.setOption(StandardSocketOptions.SO_RCVBUF, SMALL_BUFFER);
+        caller.connect(port.bind(new InetSocketAddress(HERE, 0)).getLocalAddress());
+        List<SSLEngine> engines = new ArrayList<>();
+        List<TlsSocket> ends = new ArrayList<>();
+        for (SocketChannel socket : List.of(caller, port.accept())) {
+            socket.setOption(StandardSocketOptions.SO_SNDBUF, SMALL_BUFFER);
+            engines.add(engine(closed(ours.peer())));
+            engines.getLast().setUseClientMode(socket.equals(caller));
+            ends.add(closed(TlsSocket.on(socket, engines.getLast())));
+        }
+        Background<Boolean> accepted =
+                Background.start(() -> {
+                    ends.getLast().handshake(PATIENCE);
+                    return true;
+                });
+        ends.getFirst().handshake(PATIENCE);
+        assertThat(accepted.result(PATIENCE)).isTrue();
+        ByteBuffer data = frame(MIB / 2).data();
+
+        for (int i = 0; i < 2; i++) {
+            engines.get(i).beginHandshake();
+            ends.get(i).send(data.duplicate());
+        }
+
+        for (var received : ends.stream().map(end -> receive(end, MIB / 2)).toList()) {
+            assertThat(received.get(1, TimeUnit.MINUTES)).isEqualTo(data);
+        }
+    }
+
+    // It reads on until the socket is closed, because the reading thread writes the backlog.
+    private static CompletableFuture<ByteBuffer> receive(TlsSocket socket, int bytes) {
+        CompletableFuture<ByteBuffer> received = new CompletableFuture<>();
+        var _ =
+                Background.start(() -> {
+                    ByteBuffer target = ByteBuffer.allocate(bytes);
+                    socket.read(target, Duration.ZERO);
+                    received.complete(target.flip());
+                    socket.read(ByteBuffer.allocate(1), Duration.ZERO);
+                    return true;
+                });
+        return received;
     }
 
     @Test
