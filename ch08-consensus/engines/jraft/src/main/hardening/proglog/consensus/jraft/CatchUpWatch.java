@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
 /// the last response comes before or between two waits, an idle leader would wait for ever. So the
 /// leader proposes an empty entry.
 ///
-/// JRaft gives up only a node that answers no heartbeat. So the leader sends none to a node that
-/// stores nothing.
+/// JRaft gives up a node when its heartbeats are late for one election timeout, as on a busy node
+/// or network, and never one that responds in time but stores nothing. So this class decides: it
+/// vouches for a connected node, until the node has stalled. Then the leader sends it no heartbeat.
 final class CatchUpWatch {
 
     private static final Logger logger = LoggerFactory.getLogger(CatchUpWatch.class);
@@ -33,6 +34,7 @@ final class CatchUpWatch {
     private final CompletableFuture<?> change;
     private long next; // the highest next index of the node so far
     private Duration still = Duration.ZERO; // since that has grown
+    private Duration extra = Duration.ZERO; // the most that was granted since then
     private volatile boolean hasGivenUp; // set once
 
     private CatchUpWatch(JRaftNode raft, PeerId added, CompletableFuture<?> change) {
@@ -44,32 +46,46 @@ final class CatchUpWatch {
     /// Watches `added` until `change` has ended.
     static CatchUpWatch start(JRaftNode raft, PeerId added, CompletableFuture<?> change) {
         CatchUpWatch watch = new CatchUpWatch(raft, added, change);
+        raft.node().watches().add(watch);
         LATER.execute(watch::look);
         return watch;
     }
 
+    /// Whether `peer` is the watched node, and worth the wait. Any thread may ask.
+    boolean vouchesFor(PeerId peer) {
+        return peer.equals(added)
+                && !change.isDone()
+                && raft.calls()
+                        .filter(calls -> calls.checkConnection(peer.getEndpoint()))
+                        .isPresent();
+    }
+
     private void look() {
-        if (!change.isDone() && !raft.node().voters().contains(added)) {
-            raft.calls().ifPresent(this::look);
+        boolean isWaiting = !change.isDone() && !raft.node().voters().contains(added);
+        if (isWaiting && raft.calls().filter(this::advances).isPresent()) {
+            LATER.execute(this::look);
+        } else {
+            raft.node().watches().remove(this);
         }
     }
 
-    private void look(PeerRpcClient calls) {
+    private boolean advances(PeerRpcClient calls) {
         long now = calls.nextIndex(added);
         still = now > next ? Duration.ZERO : still.plus(PERIOD);
+        Duration granted = raft.patience(added.getEndpoint()::equals);
+        extra = now > next || granted.compareTo(extra) > 0 ? granted : extra;
         next = Math.max(next, now);
         // A leader with an obstacle has to hand over.
-        if (still.compareTo(PATIENCE.plus(raft.patience(added.getEndpoint()::equals))) > 0
-                || raft.obstacle().isPresent()) {
+        if (still.compareTo(PATIENCE.plus(extra)) > 0 || raft.obstacle().isPresent()) {
             logger.warn("{} is not catching up, and does not become a voter for now", added);
             hasGivenUp = true;
             calls.shun(added, change);
-            return;
+            return false;
         }
         if (now >= raft.log().nextIndex()) {
             var _ = raft.note(List.of()); // if it fails, the next look proposes another
         }
-        LATER.execute(this::look);
+        return true;
     }
 
     /// Whether it has ended the change, because the node stalled.

@@ -1,21 +1,27 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
@@ -34,6 +40,7 @@ final class LockedNode extends NodeImpl {
     private static final long CHANGE_MILLIS = 5_000;
     private static final ScopedValue<Boolean> CONFIRMING_READ = ScopedValue.newInstance();
 
+    private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
     private volatile Configuration voters = new Configuration(); // any thread may replace it
 
     private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
@@ -48,8 +55,25 @@ final class LockedNode extends NodeImpl {
         boolean hasStarted = super.init(options);
         if (hasStarted) {
             applied = AppliedPrefix.of(this);
+            var group = (ReplicatorGroup) PrivateField.read(this, "replicatorGroup");
+            PrivateField.of(this, "replicatorGroup")
+                    .overrideResult(
+                            "getLastRpcSendTimestamp",
+                            peer -> heardMillis(group, (PeerId) peer[0]));
         }
         return hasStarted;
+    }
+
+    private long heardMillis(ReplicatorGroup group, PeerId peer) {
+        return watches.stream().anyMatch(watch -> watch.vouchesFor(peer))
+                ? Utils.monotonicMs()
+                : group.getLastRpcSendTimestamp(peer);
+    }
+
+    /// The watches of nodes that are about to become voters. JRaft takes a node that one of them
+    /// vouches for as responsive.
+    Set<CatchUpWatch> watches() {
+        return watches;
     }
 
     /// The index of the last entry that JRaft counts as applied. It does not need the lock.
@@ -116,6 +140,13 @@ final class LockedNode extends NodeImpl {
     @Override
     public @Nullable Message handleInstallSnapshot(
             InstallSnapshotRequest offer, RpcRequestClosure done) {
+        // JRaft would fail a retry of the offer with a NullPointerException.
+        if ((boolean) PrivateField.read(this, "snapshotExecutor", "loadingSnapshot")) {
+            return ErrorResponse.newBuilder()
+                    .setErrorCode(RaftError.EBUSY.getNumber())
+                    .setErrorMsg("it is loading a snapshot")
+                    .build();
+        }
         return applied.exceeds(offer)
                 ? InstallSnapshotResponse.newBuilder()
                         .setTerm(offer.getTerm())

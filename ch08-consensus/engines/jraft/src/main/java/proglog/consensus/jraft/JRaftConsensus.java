@@ -116,6 +116,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                         raft.leadership(),
                         snapshots,
                         raft));
+        scheduler.start();
         ConfigurationChanges voters = new ConfigurationChanges(raft);
         JRaftStats stats = new JRaftStats(raft, snapshots);
         raft.guard(

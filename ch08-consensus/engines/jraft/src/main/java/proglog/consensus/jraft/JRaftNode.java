@@ -325,8 +325,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     /// How long a follower that matches `isMeant` may store nothing, given what it is being sent.
     Duration patience(Predicate<Endpoint> isMeant) {
-        return calls().map(calls -> calls.patience(isMeant, server.fetchedNanos()))
-                .orElse(Duration.ZERO);
+        return calls().map(calls -> calls.patience(isMeant)).orElse(Duration.ZERO);
     }
 
     /// The latest term that the node has voted in or heard of.

@@ -12,9 +12,9 @@ import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.util.Endpoint;
+import com.alipay.sofa.jraft.util.ThreadId;
 import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.Map;
@@ -23,10 +23,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
@@ -38,7 +37,6 @@ final class PeerRpcClient implements RpcClient {
 
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final Map<Endpoint, CommitNotices> notices = new ConcurrentHashMap<>();
-    private final FollowerProgress progress = new FollowerProgress();
     private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
     private final Runnable stopSweeping =
             SharedTimer.every(Duration.ofMillis(SWEEP_MILLIS), this::sweep);
@@ -66,13 +64,18 @@ final class PeerRpcClient implements RpcClient {
             if (isShared && peer.isWorthARetry(now)) {
                 Thread.ofVirtual().name("raft-retry").start(() -> retry(endpoint));
             }
+            if (peer.progress().isReseeded()) {
+                replicator(endpoint).ifPresent(ReplicatorPause::endIfEndless);
+            }
         });
     }
 
     private void retry(Endpoint endpoint) {
-        replicators
-                .map(group -> group.getReplicator(new PeerId(endpoint, 0)))
-                .ifPresent(ReplicatorPause::end);
+        replicator(endpoint).ifPresent(ReplicatorPause::end);
+    }
+
+    private Optional<ThreadId> replicator(Endpoint follower) {
+        return replicators.map(group -> group.getReplicator(new PeerId(follower, 0)));
     }
 
     @Override
@@ -83,37 +86,33 @@ final class PeerRpcClient implements RpcClient {
     /// The index of the next entry for the node at `peer`, if this node is the leader; 0 until that
     /// node has responded.
     long nextIndex(PeerId peer) {
-        return replicators
-                .map(group -> group.getReplicator(peer))
-                .map(Replicator::getNextIndex)
-                .orElse(0L);
+        return replicator(peer.getEndpoint()).map(Replicator::getNextIndex).orElse(0L);
     }
 
-    /// Whether a reachable follower that is making progress lacks the entry at `index`.
+    /// Whether a follower that catches up lacks the entry at `index`: see [FollowerProgress].
     ///
-    /// @param isSending whether a follower has fetched a part of a snapshot lately
-    boolean isAnyCatchingUp(long index, BooleanSupplier isSending) {
-        long now = System.nanoTime();
-        return peers.entrySet().stream()
-                .filter(peer -> peer.getValue().isConnected())
-                .map(peer -> new PeerId(peer.getKey(), 0))
-                .filter(peer -> replicators.filter(group -> group.contains(peer)).isPresent())
-                .anyMatch(peer ->
-                        progress.lacks(
-                                peer.getEndpoint().toString(),
-                                index,
-                                nextIndex(peer),
-                                isSending,
-                                now));
+    /// @param lag the size of the entries from an index on
+    boolean isAnyCatchingUp(long index, LongUnaryOperator lag) {
+        boolean isAny = false;
+        for (Map.Entry<Endpoint, PeerClient> entry : peers.entrySet()) {
+            PeerClient peer = entry.getValue();
+            // It waits for a replicator that has opened a snapshot and is about to offer it.
+            long next = nextIndex(new PeerId(entry.getKey(), 0));
+            isAny |=
+                    (replicator(entry.getKey()).isPresent() || peer.progress().isReseeded())
+                            && !shunned.contains(entry.getKey())
+                            && peer.lacks(index, next, lag);
+        }
+        return isAny;
     }
 
     /// How long a follower that matches `isMeant` may store nothing: see
     /// [PeerClient#patienceNanos].
-    Duration patience(Predicate<Endpoint> isMeant, long fetchedNanos) {
+    Duration patience(Predicate<Endpoint> isMeant) {
         return Duration.ofNanos(
                 peers.entrySet().stream()
                         .filter(peer -> isMeant.test(peer.getKey()))
-                        .mapToLong(peer -> peer.getValue().patienceNanos(fetchedNanos))
+                        .mapToLong(peer -> peer.getValue().patienceNanos())
                         .max()
                         .orElse(0));
     }
@@ -218,7 +217,7 @@ final class PeerRpcClient implements RpcClient {
         }
         InvokeCallback answer =
                 request instanceof InstallSnapshotRequest offer
-                        ? noting(endpoint.toString(), offer, callback)
+                        ? SnapshotOffer.begin(offer, peer(endpoint).progress(), callback)
                         : callback;
         if (isShared && RpcFrame.hasEntries((Message) request)) {
             answer = notices(endpoint).counting(answer);
@@ -252,28 +251,10 @@ final class PeerRpcClient implements RpcClient {
         replicators.ifPresent(group -> group.sendHeartbeat(follower, ignored));
     }
 
-    private InvokeCallback noting(
-            String follower, InstallSnapshotRequest offer, InvokeCallback callback) {
-        progress.offered(follower, offer.getMeta().getLastIncludedIndex());
-        return new InvokeCallback() {
-            @Override
-            public void complete(Object result, Throwable failure) {
-                boolean isInstalled =
-                        result instanceof InstallSnapshotResponse answer && answer.getSuccess();
-                progress.answered(follower, isInstalled, System.nanoTime());
-                callback.complete(result, failure);
-            }
-
-            @Override
-            public Executor executor() {
-                return callback.executor();
-            }
-        };
-    }
-
     @Override
     public void shutdown() {
         stopSweeping.run();
         peers.values().forEach(peer -> peer.cancelAll("this node is stopping"));
+        peers.values().forEach(peer -> peer.progress().download().end());
     }
 }

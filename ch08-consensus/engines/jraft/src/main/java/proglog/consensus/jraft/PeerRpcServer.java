@@ -5,7 +5,6 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
-import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
@@ -42,7 +41,6 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
     private final Map<String, RpcProcessor<?>> processors;
     private final Function<Message, Optional<String>> refusals;
     private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
-    private volatile long fetchedNanos = System.nanoTime(); // written by any thread
 
     private volatile Runnable leaveControl = () -> {}; // set once, by serveOn
 
@@ -118,9 +116,6 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
             respond.accept(error(RaftError.EINVAL, request.name() + " is not a request"));
             return;
         }
-        if (request.message() instanceof GetFileRequest) {
-            fetchedNanos = System.nanoTime();
-        }
         Executor executor = Objects.requireNonNullElse(processor.executor(), GroupThreads.BLOCKING);
         RpcContext context = new Responder(respond, Optional.empty());
         refusal(request.message())
@@ -156,11 +151,6 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
 
     private static Message error(RaftError code, String why) {
         return ErrorResponse.newBuilder().setErrorCode(code.getNumber()).setErrorMsg(why).build();
-    }
-
-    /// When another node has last asked for a piece of a snapshot, by [System#nanoTime].
-    long fetchedNanos() {
-        return fetchedNanos;
     }
 
     GroupResources resources() {

@@ -129,7 +129,6 @@ final class JRaftOptions extends NodeOptions {
         options.setSyncMeta(true);
         options.setMaxBodySize(MIB);
         options.setMaxAppendBufferSize(MIB);
-        options.setMaxByteCountPerRpc(MIB);
         options.setMaxReplicatorInflightMsgs(4); // of a MiB each, for each follower
         options.setDisruptorBufferSize(QUEUE);
         options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe); // clocks jump, processes pause

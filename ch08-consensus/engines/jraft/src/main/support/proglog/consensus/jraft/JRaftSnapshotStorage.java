@@ -4,21 +4,24 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.rpc.InvokeContext;
+import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import com.alipay.sofa.jraft.util.Endpoint;
-import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,8 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
     private static final Logger logger = LoggerFactory.getLogger(JRaftSnapshotStorage.class);
     private static final int ATTEMPTS = 20;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long PIECE_MILLIS = 10_000;
+    private static final Pattern URI = Pattern.compile("remote://(.+):(\\d{1,5})/(\\d{1,19})");
 
     private final String temporary;
     private final RaftOptions options;
@@ -39,6 +44,7 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
     private final Check check;
     private final BooleanSupplier isInstalling;
     private volatile boolean isInPlace; // whether the last written snapshot was renamed
+    private volatile String lastFailure = ""; // of a download; by one download at a time
 
     /// Fails if the received snapshot in `folder`, with the files `names`, must not be installed.
     interface Check {
@@ -82,10 +88,19 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
         return writer;
     }
 
-    /// Opens the last snapshot, if there is one. It retries, for JRaft ends a leader whose first
-    /// attempt fails.
+    /// Opens the last snapshot, if there is one. After an interrupted offer it opens the snapshot
+    /// of that offer instead, because a newer one would cancel the follower's download.
     @Override
     public @Nullable SnapshotReader open() {
+        return links.interrupted().stream()
+                .map(SnapshotSource::reopenIfInUse)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(this::openLast);
+    }
+
+    // It retries, for JRaft ends a leader whose first attempt fails.
+    private @Nullable SnapshotReader openLast() {
         SnapshotReader reader = super.open();
         for (int left = ATTEMPTS;
                 reader == null && getLastSnapshotIndex() != 0 && left > 0;
@@ -108,13 +123,45 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
         if (!mayReceive()) {
             return null; // the leader retries
         }
-        LocalSnapshotCopier copier = new Copier();
-        copier.setStorage(this);
-        if (!copier.init(uri, settings)) {
+        Matcher source = URI.matcher(uri);
+        if (!source.matches()) {
             return null;
         }
-        copier.start();
-        return copier;
+        Endpoint leader = new Endpoint(source.group(1), Integer.parseInt(source.group(2)));
+        var calls =
+                (PeerRpcClient)
+                        ((AbstractClientService) settings.getRaftClientService()).getRpcClient();
+        SnapshotDownload download =
+                new SnapshotDownload(
+                        (request, callback) ->
+                                calls.invokeAsync(
+                                        leader,
+                                        request,
+                                        new InvokeContext(),
+                                        callback,
+                                        PIECE_MILLIS),
+                        Long.parseUnsignedLong(source.group(3)),
+                        this);
+        download.start();
+        return download;
+    }
+
+    /// Opens the snapshot that a download has just written.
+    SnapshotReader openReceived() throws IOException {
+        SnapshotReader reader = isInPlace ? openLast() : null; // else it is the one before
+        if (reader == null) {
+            throw new IOException("it was not stored");
+        }
+        lastFailure = "";
+        return reader;
+    }
+
+    /// Logs why a download has failed, unless the one before it failed for the same reason.
+    void notReceived(String why) {
+        if (!why.equals(lastFailure)) {
+            logger.warn("the leader's snapshot was not received, retrying: {}", why);
+        }
+        lastFailure = why;
     }
 
     // If startToCopyFrom threw an exception, JRaft would never receive a snapshot again.
@@ -171,35 +218,6 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
                 logger.warn("the leader's snapshot is rejected: {}", failure.getMessage());
                 setError(RaftError.EINTERNAL, "%s", failure.toString());
             }
-        }
-    }
-
-    private final class Copier extends LocalSnapshotCopier {
-
-        @Override
-        public int getCode() {
-            int code = super.getCode();
-            return code == RaftError.EIO.getNumber() ? RaftError.EINTERNAL.getNumber() : code;
-        }
-
-        @Override
-        public void join() throws InterruptedException {
-            try {
-                super.join();
-            } catch (IllegalStateException failure) { // else the leader would get no response
-                setError(RaftError.EINTERNAL, "%s", failure.toString());
-            }
-        }
-
-        // If the copied snapshot is not in place, JRaft would open the one before it instead.
-        @Override
-        public @Nullable SnapshotReader getReader() {
-            SnapshotReader reader = super.getReader();
-            if (reader != null && !isInPlace) {
-                Utils.closeQuietly(reader);
-                return null;
-            }
-            return reader;
         }
     }
 }

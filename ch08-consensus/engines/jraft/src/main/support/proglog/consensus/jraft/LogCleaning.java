@@ -79,7 +79,7 @@ public final class LogCleaning {
 
     /// Takes a snapshot when no follower needs the entries that it releases. It does not wait.
     public void snapshotSoon() {
-        scheduler.soon(snapshotIndex.getAsLong());
+        scheduler.soonForCompaction(snapshotIndex.getAsLong());
     }
 
     /// Whether this replica frees no more disk until the leader calls [#proposeEntry]: the log

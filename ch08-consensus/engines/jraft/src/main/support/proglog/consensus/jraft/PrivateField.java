@@ -1,6 +1,13 @@
 package proglog.consensus.jraft;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A private field of JRaft or its Disruptor, for which they have no method. With a version that
 /// lacks the field, no group starts.
@@ -32,6 +39,39 @@ record PrivateField(Object owner, Field field) {
             throw new IllegalStateException(e);
         }
         return value;
+    }
+
+    /// Makes the owner call `replacement`, with the arguments, instead of the method `name` of the
+    /// field's value. The field's type must be an interface.
+    void override(String name, Consumer<Object[]> replacement) {
+        overrideResult(
+                name,
+                arguments -> {
+                    replacement.accept(arguments);
+                    return null;
+                });
+    }
+
+    /// The same for a method with a result.
+    void overrideResult(String name, Function<Object[], @Nullable Object> replacement) {
+        Class<?> type = field.getType();
+        if (Stream.of(type.getMethods()).noneMatch(method -> method.getName().equals(name))) {
+            throw new IllegalStateException(
+                    "this version of JRaft is not known: %s has no method %s"
+                            .formatted(type, name));
+        }
+        Object value = read(owner, field.getName());
+        InvocationHandler handler =
+                (_, method, arguments) -> {
+                    try {
+                        return method.getName().equals(name)
+                                ? replacement.apply(arguments)
+                                : method.invoke(value, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                };
+        set(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     void set(Object value) {

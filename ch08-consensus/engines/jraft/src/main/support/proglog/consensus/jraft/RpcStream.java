@@ -3,7 +3,6 @@ package proglog.consensus.jraft;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
-import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
@@ -56,8 +55,7 @@ final class RpcStream implements RpcTransport.Listener {
             long notBefore,
             int bytes,
             boolean isAppend,
-            boolean hasEntries,
-            boolean isSnapshot) {}
+            boolean hasEntries) {}
 
     /// The control stream of one of [JRaftGroups], as in [ControlStreams#to].
     interface Sharing {
@@ -106,8 +104,7 @@ final class RpcStream implements RpcTransport.Listener {
                             now + pauseNanos,
                             bytes,
                             RpcFrame.isAppend(request),
-                            RpcFrame.hasEntries(request),
-                            request instanceof InstallSnapshotRequest);
+                            RpcFrame.hasEntries(request));
             long id = ++lastId;
             calls.put(id, call);
             transport.send(new RpcFrame(id, request));
@@ -150,11 +147,6 @@ final class RpcStream implements RpcTransport.Listener {
     /// How long a slow network takes for the requests in flight.
     long transferNanos() {
         return NANOS_PER_BYTE * bytesInFlight.get();
-    }
-
-    /// When the offer of a snapshot that is still in flight was sent.
-    Optional<Long> snapshotSentNanos() {
-        return calls.values().stream().filter(Call::isSnapshot).map(Call::notBefore).findAny();
     }
 
     /// When the first call since the last answered append failed, if one has.

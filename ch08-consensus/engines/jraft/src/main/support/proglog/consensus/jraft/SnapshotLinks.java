@@ -26,6 +26,7 @@ final class SnapshotLinks {
     private final Path snapshots;
     private final Consumer<CorruptLogException> onDamage;
     private final Set<SnapshotTransfer> transfers = ConcurrentHashMap.newKeySet();
+    private final Set<SnapshotSource> interrupted = ConcurrentHashMap.newKeySet();
     private final ReentrantLock changing = new ReentrantLock();
 
     /// @param snapshots the directory with a directory for each snapshot
@@ -52,6 +53,11 @@ final class SnapshotLinks {
         transfers.remove(transfer);
     }
 
+    /// The snapshots that JRaft has closed, and that a follower still fetches.
+    Set<SnapshotSource> interrupted() {
+        return interrupted;
+    }
+
     /// Runs `closing` while no link is deleted. JRaft deletes a snapshot when it closes a writer or
     /// a reader, and gives up if a file disappears meanwhile.
     void close(Closeable closing) throws IOException {
@@ -61,11 +67,6 @@ final class SnapshotLinks {
         } finally {
             changing.unlock();
         }
-    }
-
-    /// Whether a follower has fetched a part of a snapshot lately.
-    boolean isSending() {
-        return transfers.stream().anyMatch(SnapshotTransfer::advances);
     }
 
     /// Deletes the links to segments that end before the entry at `index`.

@@ -4,24 +4,24 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.error.RaftError;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.storage.SegmentInfo;
 
 /// Makes JRaft take snapshots and release the entries before them, and retries what fails.
 /// Thread-safe.
 ///
 /// A follower that needs a released entry has to start again with a snapshot, and under load it
-/// would never catch up. So both wait for a follower that advances, but only within limits. A
-/// snapshot that has begun before the follower appears is not held back, and may cost it a second
-/// transfer.
+/// would never catch up. So both wait for a follower that catches up, as [FollowerProgress] defines
+/// it, unless the disk is full. Compaction waits with them, for it needs a snapshot.
 final class SnapshotScheduler implements StateSnapshots.Schedule {
 
     private static final Logger logger = LoggerFactory.getLogger(SnapshotScheduler.class);
@@ -31,16 +31,13 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
     private static final long MAX_PAUSE_MILLIS = 5_000;
     private static final long POLL_MILLIS = 100;
 
-    // So long, and so far above its size, retention waits for a follower.
-    private static final long MAX_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long MAX_EXCESS_BYTES = 32 * 1024 * 1024;
-
     private final JRaftNode raft;
     private final NodeImpl node;
     private final RaftLog log;
     private final ReservedSpace room;
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final AtomicBoolean isFailing = new AtomicBoolean(); // and that was logged
+    private volatile boolean isCompacted; // set once, when the owner first wants to clean
     private long checked; // the backlog that `applied` has seen last; by the thread that applies
 
     SnapshotScheduler(JRaftNode raft, ReservedSpace room) {
@@ -48,6 +45,17 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
         this.node = raft.node();
         this.log = raft.log();
         this.room = room;
+    }
+
+    /// Also holds back the entries that other snapshots would release. The node has started.
+    void start() {
+        HeldEntries.install(raft, this::isNeededByFollower);
+    }
+
+    /// As [#soon], for a log that cannot be compacted without the snapshot.
+    void soonForCompaction(long last) {
+        isCompacted = true;
+        soon(last);
     }
 
     @Override
@@ -62,7 +70,7 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
     private void take(long last, long pauseMillis) {
         if (raft.isOver()) {
             isDue.set(false);
-        } else if (isTooEarly() || (canWait() && isNeededByFollower(last + 1))) {
+        } else if (isTooEarly() || isNeededByFollower(last + 1)) {
             later(POLL_MILLIS, () -> take(last, pauseMillis));
         } else {
             room.freeForSnapshot();
@@ -95,17 +103,26 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
         }
     }
 
-    private boolean canWait() {
-        Retention.Backlog backlog = log.retention().backlog();
-        return !backlog.exists()
-                || (backlog.excessBytes() < MAX_EXCESS_BYTES
-                        && System.nanoTime() - backlog.sinceNanos() < MAX_WAIT_NANOS
-                        && !room.isNeeded());
+    private boolean isNeededByFollower(long index) {
+        return node.getNodeState().compareTo(State.STATE_TRANSFERRING) <= 0 // it leads
+                && !room.isNeeded()
+                && raft.calls()
+                        .filter(calls -> calls.isAnyCatchingUp(index, this::cost))
+                        .isPresent();
     }
 
-    private boolean isNeededByFollower(long index) {
-        BooleanSupplier isSending = raft.snapshotLinks()::isSending;
-        return raft.calls().filter(calls -> calls.isAnyCatchingUp(index, isSending)).isPresent();
+    // About how much disk it takes to keep the entries from `index` on: none if they stay anyway.
+    private long cost(long index) {
+        if (!isCompacted && !log.retention().isLimited()) {
+            return 0;
+        }
+        double bytes = 0;
+        for (SegmentInfo segment : log.files().segments()) {
+            long count = segment.offsets().next() - segment.offsets().first();
+            long kept = Math.clamp(segment.offsets().next() - index, 0, count);
+            bytes += (double) segment.bytes() * kept / Math.max(1, count);
+        }
+        return (long) bytes;
     }
 
     // A follower applies entries from memory, also those that its full disk will not take. After
@@ -140,7 +157,7 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
     /// `last`.
     void release(ReleasedEntries released, long wanted, long last) {
         Runnable delete = () -> log.expireBefore(released.end());
-        if (released.end() <= Math.min(wanted, last) && !(canWait() && isNeededByFollower(last))) {
+        if (released.end() <= Math.min(wanted, last) && !isNeededByFollower(last)) {
             released.extendToSnapshot(delete);
         } else if (last < wanted && wanted < log.nextIndex()) {
             soon(last);

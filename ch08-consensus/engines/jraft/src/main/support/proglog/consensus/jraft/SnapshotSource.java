@@ -9,26 +9,38 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
+import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /// An open snapshot, without the files that [SnapshotLinks] has deleted. A follower gets it through
 /// a [SnapshotTransfer]. Not thread-safe.
 ///
+/// JRaft closes it when the call that offered it fails, or a change of voters does. It stays open
+/// while the follower goes on fetching, so that the download need not start again.
+///
 /// It extends JRaft's own reader only because JRaft casts it to that class.
 final class SnapshotSource extends LocalSnapshotReader {
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final SnapshotReader opened;
     private final Path folder;
     private final Endpoint address;
     private final RaftOptions options;
     private final SnapshotLinks links;
-    private Optional<Offer> offer = Optional.empty();
+    private final LocalSnapshotStorage storage;
+    private final AtomicInteger users; // of `opened`
+    private volatile Optional<Offer> offer = Optional.empty();
 
     private record Offer(SnapshotTransfer transfer, long id) {}
 
@@ -40,12 +52,46 @@ final class SnapshotSource extends LocalSnapshotReader {
             Endpoint address,
             RaftOptions options,
             SnapshotLinks links) {
+        this(storage, opened, address, options, links, new AtomicInteger(1));
+    }
+
+    private SnapshotSource(
+            LocalSnapshotStorage storage,
+            SnapshotReader opened,
+            Endpoint address,
+            RaftOptions options,
+            SnapshotLinks links,
+            AtomicInteger users) {
         super(storage, null, address, options, opened.getPath());
+        this.storage = storage;
+        this.users = users;
         this.opened = opened;
         this.folder = Path.of(opened.getPath());
         this.address = address;
         this.options = options;
         this.links = links;
+    }
+
+    /// The id of the reader in the `uri` of an offer.
+    static long readerId(String uri) {
+        return Long.parseLong(uri.substring(uri.lastIndexOf('/') + 1));
+    }
+
+    /// The transfer at `uri`, which this process offers.
+    static SnapshotTransfer transfer(String uri) {
+        var readers = (Map<?, ?>) PrivateField.read(FileService.getInstance(), "fileReaderMap");
+        return (SnapshotTransfer) Objects.requireNonNull(readers.get(readerId(uri)));
+    }
+
+    /// Opens this snapshot once more, if a follower is fetching it. Any thread may call this.
+    Optional<SnapshotReader> reopenIfInUse() {
+        return isInUse() && users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0
+                ? Optional.of(new SnapshotSource(storage, opened, address, options, links, users))
+                : Optional.empty();
+    }
+
+    private boolean isInUse() {
+        return offer.filter(open -> open.transfer().isInUse()).isPresent();
     }
 
     @Override
@@ -80,11 +126,23 @@ final class SnapshotSource extends LocalSnapshotReader {
 
     @Override
     public void close() throws IOException {
+        if (isInUse()) {
+            links.interrupted().add(this);
+            SharedTimer.after(() -> Thread.startVirtualThread(this::closeQuietly), POLL_NANOS);
+            return;
+        }
         offer.ifPresent(ended -> {
             FileService.getInstance().removeReader(ended.id());
             links.endTransfer(ended.transfer());
         });
         offer = Optional.empty();
-        links.close(opened);
+        links.interrupted().remove(this);
+        if (users.decrementAndGet() == 0) {
+            links.close(opened);
+        }
+    }
+
+    private void closeQuietly() {
+        Utils.closeQuietly(this);
     }
 }

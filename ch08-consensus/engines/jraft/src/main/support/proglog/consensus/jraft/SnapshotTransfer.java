@@ -12,6 +12,8 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,9 +27,6 @@ import proglog.storage.SealedStore;
 /// link has carried in about a second.
 final class SnapshotTransfer extends SnapshotFileReader {
 
-    /// A follower that has asked for nothing for so long stalls.
-    private static final long STILL_NANOS = TimeUnit.SECONDS.toNanos(20);
-
     private static final long PIECE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MIN_PIECE_BYTES = 16 * 1024;
     private static final int MAX_PIECE_BYTES = 1024 * 1024;
@@ -36,6 +35,9 @@ final class SnapshotTransfer extends SnapshotFileReader {
     private final Consumer<CorruptLogException> onDamage;
     private final ReentrantLock reading = new ReentrantLock();
     private volatile long askedNanos = System.nanoTime(); // written under reading
+    private volatile DownloadProgress download = new DownloadProgress(); // set once, by belongsTo
+    private final Set<String> sent = ConcurrentHashMap.newKeySet(); // the whole files
+    private volatile boolean hasBegun; // written under reading
     private String current = ""; // the file of the last piece; guarded by reading
     private long currentBytes; // guarded by reading
     private int pieceBytes = MIN_PIECE_BYTES; // guarded by reading
@@ -54,7 +56,24 @@ final class SnapshotTransfer extends SnapshotFileReader {
     }
 
     boolean advances() {
-        return System.nanoTime() - askedNanos < STILL_NANOS;
+        return System.nanoTime() - askedNanos < DownloadProgress.STILL_NANOS;
+    }
+
+    /// Counts the pieces as progress of `follower`.
+    void belongsTo(DownloadProgress follower) {
+        download = follower;
+    }
+
+    /// Whether the follower has begun to fetch these files, and may ask for more.
+    boolean isInUse() {
+        return hasBegun && download.advances(System.nanoTime());
+    }
+
+    /// About how large the snapshot is.
+    long bytes() {
+        return getMetaTable().listFiles().stream()
+                .mapToLong(name -> folder.resolve(name).toFile().length())
+                .sum();
     }
 
     @Override
@@ -74,6 +93,12 @@ final class SnapshotTransfer extends SnapshotFileReader {
             long left = Math.max(0, size(name) - position);
             int count = (int) Math.min(left, Math.min(maxBytes, pieceBytes));
             piece.setBuffer(ByteBuffer.wrap(read(name, position, count)).position(count));
+            if (count == left) {
+                sent.add(name);
+            }
+            hasBegun = true;
+            boolean isLast = sent.size() == getMetaTable().listFiles().size();
+            download.fetched(count, isLast, System.nanoTime());
             return count == left ? EOF : count;
         } finally {
             askedNanos = System.nanoTime();

@@ -1,67 +1,164 @@
 package proglog.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static proglog.consensus.jraft.FollowerProgress.SLACK_BYTES;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import proglog.consensus.jraft.FollowerProgress.Seen;
 
-/// The leader keeps entries for a follower only while that follower advances.
+/// The leader keeps entries for a follower only while that follower catches up.
 final class FollowerProgressTest {
 
+    private static final int MB = 1_000_000;
+    private static final long SNAPSHOT = 50; // its last entry
+
     private final FollowerProgress progress = new FollowerProgress();
+    private long now;
+    private long lagBytes;
+    private boolean isConnected = true;
+    private long transferNanos;
 
     @Test
     void aFollowerThatAdvancesNeedsWhatItLacks() {
         for (int second = 0; second < 60; second++) {
-            assertThat(needs(100, 10 + second, false, second)).isTrue();
+            assertThat(needs(100, 10 + second)).isTrue();
+            pass(1);
         }
 
-        assertThat(needs(100, 101, false, 60)).isFalse();
+        assertThat(needs(100, 101)).isFalse();
     }
 
     @Test
-    void aFollowerThatStandsStillNeedsNothingUntilItMoves() {
-        assertThat(needs(100, 10, false, 0)).isTrue();
+    void aFollowerThatStallsNeedsNothingUntilItMoves() {
+        assertThat(needs(100, 10)).isTrue();
+        pass(3);
 
-        assertThat(needs(100, 10, false, 3)).isFalse();
-        assertThat(needs(100, 11, false, 4)).isTrue();
+        assertThat(needs(100, 10)).isFalse();
+        assertThat(needs(100, 11)).isTrue();
     }
 
     @Test
-    void aFollowerThatFetchesASnapshotNeedsTheEntriesAfterIt() {
-        progress.offered("b", 50);
+    void entriesInFlightGetTheTimeOfASlowNetwork() {
+        transferNanos = TimeUnit.SECONDS.toNanos(4);
+        assertThat(needs(100, 10)).isTrue();
+        pass(5);
 
-        assertThat(needs(50, 0, true, 600)).isFalse();
-        assertThat(needs(51, 0, true, 600)).isTrue();
-        assertThat(needs(51, 0, false, 630)).as("it has stopped fetching").isFalse();
+        assertThat(needs(100, 10)).isTrue();
     }
 
     @Test
-    void aFollowerThatFailsToInstallSnapshotsNeedsNothingUntilItSucceeds() {
+    void aLongDownloadUnderWritesNeedsTheEntriesAfterItsSnapshot() {
+        DownloadProgress download = offer();
+
+        for (int second = 0; second < 200; second++) {
+            fetch(download, MB);
+            lagBytes += MB * 9 / 10;
+            assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
+        }
+
+        assertThat(needs(SNAPSHOT, 0)).isFalse();
+        progress.ended(download, true, now);
+        for (long next = SNAPSHOT + 1; next <= 100; next++) {
+            assertThat(needs(100, next)).isTrue();
+            pass(10);
+        }
+        assertThat(needs(100, 101)).isFalse();
+    }
+
+    @Test
+    void aDownloadMayBeInterruptedButNotStall() {
+        DownloadProgress download = offer();
+        fetch(download, MB);
+        isConnected = false;
+        pass(25);
+        assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
+
+        isConnected = true;
+        assertThat(offer()).isSameAs(download);
+        pass(10);
+
+        assertThat(needs(SNAPSHOT + 1, 0)).isFalse();
+    }
+
+    @Test
+    void theCheckOfASnapshotMayTakeAsLongAsItsDownload() {
+        DownloadProgress download = offer();
+        fetch(download, MB);
+        pass(100);
+        download.fetched(MB, true, now);
+
+        pass(120);
+        assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
+        pass(20);
+        assertThat(needs(SNAPSHOT + 1, 0)).isFalse();
+    }
+
+    @Test
+    void aDownloadThatIsSlowerThanTheWritesIsGivenUp() {
+        DownloadProgress download = offer();
+        fetch(download, MB);
+        assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
+
+        lagBytes = 200L * MB + SLACK_BYTES + 1;
+
+        assertThat(needs(SNAPSHOT + 1, 0)).isFalse();
+    }
+
+    @Test
+    void aFollowerMayBeFarBehindButMustNotFallFurtherBehind() {
+        assertThat(needs(10, 11)).isFalse();
+        lagBytes = 500L * MB;
+        assertThat(needs(100, 12)).isTrue();
+
+        lagBytes += SLACK_BYTES;
+        assertThat(needs(100, 101)).isFalse();
+        assertThat(needs(200, 102)).isTrue();
+        lagBytes++;
+        assertThat(needs(200, 103)).isFalse();
+    }
+
+    @Test
+    void aFollowerThatKeepsFailingNeedsNothingUntilItGetsFurther() {
         for (int i = 0; i < 2; i++) {
-            progress.offered("b", 50);
-            progress.answered("b", false, TimeUnit.SECONDS.toNanos(2L * i));
+            DownloadProgress failed = offer();
+            fetch(failed, MB);
+            fetch(failed, MB);
+            progress.ended(failed, false, now);
         }
-        progress.offered("b", 50);
+        DownloadProgress download = offer();
 
-        assertThat(needs(100, 10, true, 3)).isFalse();
-        progress.answered("b", true, TimeUnit.SECONDS.toNanos(4));
-        progress.offered("b", 200);
-        assertThat(needs(300, 51, true, 60)).isTrue();
+        fetch(download, 2 * MB);
+        assertThat(needs(SNAPSHOT + 1, 0)).isFalse();
+        fetch(download, 1);
+        assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
     }
 
     @Test
     void aFollowerMayRejectSnapshotsWhileItConnects() {
         for (int i = 0; i < 5; i++) {
-            progress.offered("b", 50);
-            progress.answered("b", false, TimeUnit.MILLISECONDS.toNanos(250L * i));
+            progress.ended(offer(), false, now);
+            now += TimeUnit.MILLISECONDS.toNanos(250);
         }
-        progress.offered("b", 50);
 
-        assertThat(needs(51, 0, true, 600)).isTrue();
+        assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
     }
 
-    private boolean needs(long index, long next, boolean isSending, int second) {
-        return progress.lacks("b", index, next, () -> isSending, TimeUnit.SECONDS.toNanos(second));
+    private DownloadProgress offer() {
+        return progress.offered(SNAPSHOT, 200L * MB, now);
+    }
+
+    private void fetch(DownloadProgress download, int bytes) {
+        pass(1);
+        download.fetched(bytes, false, now);
+    }
+
+    private void pass(int seconds) {
+        now += TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    private boolean needs(long index, long next) {
+        return progress.lacks(
+                index, new Seen(isConnected, next, transferNanos), _ -> lagBytes, now);
     }
 }

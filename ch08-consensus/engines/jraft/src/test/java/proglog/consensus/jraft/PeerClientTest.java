@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.ThreadId;
@@ -74,16 +75,53 @@ final class PeerClientTest {
     @Test
     void aSnapshotMayTakeAsLongAsTheConnectionLasts() {
         calls.send(SNAPSHOT, (_, _) -> ended.add("snapshot"), 1);
-        calls.send(
-                PingRequest.newBuilder().setSendTimestamp(0).build(),
-                (_, _) -> ended.add("ping"),
-                1);
+        ping();
 
         calls.expire(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(10));
         assertThat(ended).containsExactly("ping");
 
         calls.cancelAll("the node is gone");
         assertThat(ended).containsExactly("ping", "snapshot");
+    }
+
+    @Test
+    void aLeaderKeepsAConnectionThatIsLateWhileTheFollowerFetches() {
+        calls.send(SNAPSHOT, (_, _) -> ended.add("snapshot"), 1);
+        long later = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        calls.progress().offered(1, 100, later).fetched(1, false, later);
+
+        ping();
+        calls.expire(later);
+        assertThat(ended).containsExactly("ping");
+
+        ping();
+        calls.expire(later + TimeUnit.SECONDS.toNanos(5));
+        assertThat(ended).containsExactly("ping", "ping", "snapshot");
+    }
+
+    @Test
+    void aFollowerKeepsAConnectionThatIsLateWhileAPieceIsOnItsWay() {
+        GetFileRequest piece =
+                GetFileRequest.newBuilder()
+                        .setReaderId(1)
+                        .setFilename("state")
+                        .setOffset(0)
+                        .setCount(1)
+                        .build();
+        ping();
+        long before = System.nanoTime();
+        calls.send(piece, (_, _) -> ended.add("piece"), 10_000);
+
+        calls.expire(before + TimeUnit.SECONDS.toNanos(4));
+
+        assertThat(ended).containsExactly("ping");
+    }
+
+    private void ping() {
+        calls.send(
+                PingRequest.newBuilder().setSendTimestamp(0).build(),
+                (_, _) -> ended.add("ping"),
+                1);
     }
 
     @Test

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RetryAgainException;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
@@ -24,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,14 +142,7 @@ final class SnapshotCopyTest {
     @Test
     void aReceivedSnapshotIsKeptOnlyIfItIsWhole() throws IOException {
         Path folder = Files.createDirectory(root.resolve("other"));
-        var storage =
-                new JRaftSnapshotStorage(
-                        folder,
-                        new RaftOptions(),
-                        new Endpoint(),
-                        links,
-                        SnapshotCheck::of,
-                        () -> false);
+        JRaftSnapshotStorage storage = storage(folder);
 
         receive(storage, flipped(copy(), first, 500));
         assertThat(folder).isEmptyDirectory();
@@ -164,6 +162,81 @@ final class SnapshotCopyTest {
 
         assertThat(StoreName.in(snapshot)).containsExactly(new StoreName(last));
         assertThat(check(copy()).first()).isEqualTo(new StoreName(last).base() - 1);
+    }
+
+    @Test
+    void aDownloadGoesOnWhereItWasInterrupted() throws Exception {
+        JRaftSnapshotStorage storage = storage(Files.createDirectory(root.resolve("other")));
+        List<GetFileRequest> asked = new ArrayList<>();
+        List<GetFileRequest> served = new ArrayList<>();
+
+        SnapshotDownload download =
+                download(
+                        storage,
+                        (request, callback) -> {
+                            asked.add(request);
+                            if (asked.size() >= 4 && asked.size() < 8) {
+                                callback.complete(null, new IOException("the connection broke"));
+                            } else {
+                                served.add(request);
+                                serve(request, callback);
+                            }
+                        });
+
+        assertThat(download.isOk()).as("%s", download).isTrue();
+        assertThat(served).doesNotHaveDuplicates().hasSize(asked.size() - 4);
+        assertThat(storage.getLastSnapshotIndex()).isEqualTo(INDEX);
+    }
+
+    @Test
+    void aDownloadEndsAtOnceWhenTheLeaderHasWithdrawnTheSnapshot() throws Exception {
+        Path folder = Files.createDirectory(root.resolve("other"));
+        AtomicInteger asked = new AtomicInteger();
+
+        SnapshotDownload download =
+                download(
+                        storage(folder),
+                        (request, callback) -> {
+                            if (asked.incrementAndGet() == 3) {
+                                FileService.getInstance().removeReader(request.getReaderId());
+                            }
+                            serve(request, callback);
+                        });
+
+        assertThat(download.getErrorMsg()).isEqualTo("the leader has withdrawn it");
+        assertThat(download.getRaftError()).isNotEqualTo(RaftError.EIO);
+        assertThat(asked).hasValue(3);
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aCancelledDownloadWaitsForNoResponse() throws Exception {
+        var download = new SnapshotDownload((_, _) -> {}, 1, storage(root.resolve("other")));
+        download.start();
+
+        download.cancel();
+
+        download.join();
+        assertThat(download.getErrorMsg()).isEqualTo("the download was cancelled");
+    }
+
+    private JRaftSnapshotStorage storage(Path folder) {
+        return new JRaftSnapshotStorage(
+                folder, new RaftOptions(), new Endpoint(), links, SnapshotCheck::of, () -> false);
+    }
+
+    private SnapshotDownload download(JRaftSnapshotStorage storage, SnapshotDownload.Leader leader)
+            throws InterruptedException {
+        long id = FileService.getInstance().addReader(links.beginTransfer(snapshot, table));
+        SnapshotDownload download = new SnapshotDownload(leader, id, storage);
+        download.start();
+        download.join();
+        FileService.getInstance().removeReader(id);
+        return download;
+    }
+
+    private static void serve(GetFileRequest request, InvokeCallback callback) {
+        callback.complete(FileService.getInstance().handleGetFile(request, null), null);
     }
 
     private void receive(JRaftSnapshotStorage storage, Map<String, byte[]> files)
