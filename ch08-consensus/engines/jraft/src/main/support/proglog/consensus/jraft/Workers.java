@@ -2,10 +2,12 @@ package proglog.consensus.jraft;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,11 @@ final class Workers implements Executor {
     /// @param parallelism how many threads work on a queue that has fallen behind
     /// @param patience after which a task counts as blocked
     Workers(String name, int parallelism, Duration patience) {
-        this.threads = Thread.ofPlatform().daemon().name(name + "-", 0).factory();
+        this(Thread.ofPlatform().daemon().name(name + "-", 0).factory(), parallelism, patience);
+    }
+
+    Workers(ThreadFactory threads, int parallelism, Duration patience) {
+        this.threads = threads;
         this.parallelism = parallelism;
         this.patienceNanos = patience.toNanos();
     }
@@ -43,7 +49,7 @@ final class Workers implements Executor {
     @Override
     public void execute(Runnable task) {
         long now = System.nanoTime();
-        Thread woken = null;
+        Worker woken = null;
         synchronized (this) {
             queue.add(new Queued(task, now));
             if (needsHelp(now)) {
@@ -53,7 +59,9 @@ final class Workers implements Executor {
                 watch();
             }
         }
-        LockSupport.unpark(woken); // without the lock, which that thread needs first
+        if (woken != null) {
+            woken.wake();
+        }
     }
 
     private boolean needsHelp(long now) {
@@ -66,15 +74,14 @@ final class Workers implements Executor {
         return true;
     }
 
-    private Thread recruit() {
+    private Worker recruit() {
         Worker worker = idle.poll();
         if (worker == null) {
             worker = new Worker();
-            worker.thread.start();
         }
         worker.isIdle = false;
         awake.push(worker);
-        return worker.thread;
+        return worker;
     }
 
     private void watch() {
@@ -82,22 +89,24 @@ final class Workers implements Executor {
         SharedTimer.after(this::look, 2 * patienceNanos);
     }
 
+    private void look() {
+        helpers().forEach(Worker::wake);
+    }
+
     // The threads double while all are blocked, for hundreds of groups may wait for one disk.
-    private synchronized void look() {
+    private synchronized List<Worker> helpers() {
         isWatched = false;
         if (queue.isEmpty()) {
-            return;
+            return List.of();
         }
         watch();
         long now = System.nanoTime();
-        if (needsHelp(now)) {
-            boolean areBlocked = awake.stream().allMatch(worker -> worker.isBlocked(now));
-            for (int left = areBlocked ? Math.clamp(awake.size(), 1, queue.size()) : 1;
-                    left > 0;
-                    left--) {
-                LockSupport.unpark(recruit());
-            }
+        if (!needsHelp(now)) {
+            return List.of();
         }
+        boolean areBlocked = awake.stream().allMatch(worker -> worker.isBlocked(now));
+        int wanted = areBlocked ? Math.clamp(awake.size(), 1, queue.size()) : 1;
+        return Stream.generate(this::recruit).limit(wanted).toList();
     }
 
     private final class Worker {
@@ -106,6 +115,27 @@ final class Workers implements Executor {
         private volatile boolean isIdle; // written under the pool's lock
         private boolean hasTask; // guarded by the pool's lock
         private long sinceNanos; // when it took the task, or became idle; the same
+
+        // Without the pool's lock. To start a thread waits until the scheduler has run it, and on
+        // busy CPUs every group would wait for the lock so long.
+        void wake() {
+            if (thread.getState() == Thread.State.NEW) {
+                start();
+            } else {
+                LockSupport.unpark(thread);
+            }
+        }
+
+        private void start() {
+            try {
+                thread.start();
+            } catch (OutOfMemoryError noThread) { // the pool must not count on it
+                synchronized (Workers.this) {
+                    awake.remove(this);
+                }
+                throw noThread;
+            }
+        }
 
         boolean isBlocked(long now) {
             return hasTask && now - sinceNanos > patienceNanos;

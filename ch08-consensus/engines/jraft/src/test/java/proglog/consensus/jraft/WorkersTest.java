@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,29 @@ final class WorkersTest {
 
         assertThat(TestNode.get(CompletableFuture.supplyAsync(() -> "ran", workers)))
                 .isEqualTo("ran");
+    }
+
+    @Test
+    void aThreadThatIsSlowToStartHoldsUpNoOtherCaller() {
+        CompletableFuture<Void> starting = new CompletableFuture<>();
+        ThreadFactory slow =
+                work ->
+                        new Thread(work) {
+                            @Override
+                            public void start() {
+                                starting.complete(null);
+                                lock.join();
+                                super.start();
+                            }
+                        };
+        Workers workers = new Workers(slow, 1, Duration.ofHours(1));
+        Thread.ofPlatform().start(() -> workers.execute(() -> {}));
+        TestNode.get(starting);
+
+        CompletableFuture<Void> ran = new CompletableFuture<>();
+        TestNode.get(CompletableFuture.runAsync(() -> workers.execute(() -> ran.complete(null))));
+        unlock();
+        TestNode.get(ran);
     }
 
     @Test
