@@ -4,8 +4,8 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.error.RaftError;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -20,8 +20,8 @@ final class ReadIndexRequests {
     private static final long ATTEMPT_MILLIS = 2_000;
     private static final Status NO_ANSWER = new Status(RaftError.ETIMEDOUT, "no response");
 
-    private static final Executor SOON =
-            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+    private static final long FIRST_PAUSE_MILLIS = 20;
+    private static final long LONGEST_PAUSE_MILLIS = 200;
 
     private final NodeImpl node;
     private final PendingRequests pending;
@@ -45,11 +45,18 @@ final class ReadIndexRequests {
                                                         TimeUnit.NANOSECONDS.toMillis(
                                                                 TIMEOUT_NANOS),
                                                         trouble.get())));
-        ask(result, trouble);
+        ask(result, trouble, System.nanoTime());
         return result;
     }
 
-    private void ask(CompletableFuture<Void> result, AtomicReference<String> trouble) {
+    /// The pause before the next attempt of a barrier that has `waited` so long. It grows, because
+    /// hundreds of replicas may wait for their elections, and their attempts would delay those.
+    static long pauseMillis(Duration waited) {
+        return Math.clamp(waited.toMillis() / 4, FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
+    }
+
+    private void ask(
+            CompletableFuture<Void> result, AtomicReference<String> trouble, long beganNanos) {
         if (result.isDone()) {
             return;
         }
@@ -60,7 +67,9 @@ final class ReadIndexRequests {
                 answer.thenAccept(status -> {
                     if (!status.isOk()) {
                         trouble.set(String.valueOf(status.getErrorMsg()));
-                        SOON.execute(() -> ask(result, trouble));
+                        long pause = pauseMillis(Duration.ofNanos(System.nanoTime() - beganNanos));
+                        CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS)
+                                .execute(() -> ask(result, trouble, beganNanos));
                     }
                 });
         try {
