@@ -203,8 +203,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
         }
     }
 
-    /// Truncates the log: deletes the entries from `index` on, and syncs. Fails for entries that
-    /// [#releasePrefix] has released: they are committed.
+    /// Deletes the entries from `index` on, and syncs. Fails for those of [#releasePrefix].
     void truncateSuffix(long index) {
         changing.lock();
         try {
@@ -344,7 +343,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     /// Fails with [OffsetOutOfRangeException] if the log has no entry at `index`.
     void requireHeld(long index) {
-        OffsetRange held = new OffsetRange(firstIndex(), end.nextIndex());
+        long first = firstIndex(); // installStaged moves it before it moves the end
+        OffsetRange held = new OffsetRange(first, Math.max(first, end.nextIndex()));
         if (!held.contains(index)) {
             throw new OffsetOutOfRangeException(index, held);
         }

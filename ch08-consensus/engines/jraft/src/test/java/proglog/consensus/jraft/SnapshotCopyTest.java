@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,28 @@ final class SnapshotCopyTest {
             new SnapshotFiles(empty).load(received, names, INDEX, 3).close();
             assertThat(empty.staged().install(INDEX)).isTrue();
             assertThat(empty.nextOffset()).isEqualTo(INDEX);
+        }
+    }
+
+    @Test
+    void aLogCanBeReadWhileOneThatBeginsLaterReplacesIt() throws Exception {
+        SequencedMap<String, byte[]> files = copy();
+        files.keySet().removeIf(name -> name.startsWith(first.substring(0, first.indexOf('.'))));
+        Path received = write(files, Files.createDirectory(root.resolve("received")));
+
+        try (RaftLog empty = Logs.open(root.resolve("empty"))) {
+            new SnapshotFiles(empty).load(received, List.copyOf(files.keySet()), INDEX, 3).close();
+            var installing = new FutureTask<>(() -> empty.staged().install(INDEX));
+            Thread installer = Thread.ofPlatform().start(installing);
+            try {
+                while (!installing.isDone()) {
+                    assertThat(empty.term(1)).isZero();
+                }
+            } finally {
+                installer.join();
+            }
+            assertThat(installing.get()).isTrue();
+            assertThat(empty.firstIndex()).isGreaterThan(1);
         }
     }
 
