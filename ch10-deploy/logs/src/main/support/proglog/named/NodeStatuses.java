@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
+import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
 import proglog.named.Topics.Leader;
 import proglog.named.v1.CopyReport;
@@ -26,7 +27,8 @@ import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.ReportRequest;
 
 /// What the nodes of the cluster say about their replicas. A node that does not respond is down, as
-/// far as this node can tell. Thread-safe.
+/// far as this node can tell. A node whose report is late keeps its last report for some seconds,
+/// if it responds to other calls. Thread-safe.
 final class NodeStatuses {
 
     private static final Duration DETAILED = Duration.ofSeconds(1); // a user waits for that report
@@ -126,7 +128,7 @@ final class NodeStatuses {
 
                     @Override
                     public void onError(Throwable failure) {
-                        if (!isDetailed) {
+                        if (!isDetailed && !isOnlyBusy(node, failure)) {
                             latest.remove(node.name());
                         }
                         answer.complete(
@@ -149,6 +151,15 @@ final class NodeStatuses {
                                 ReportRequest.newBuilder().setIsDetailed(isDetailed).build(),
                                 listener));
         return answer;
+    }
+
+    // If a busy node counted as down, the logs that it leads would all hold elections, and those
+    // would make more nodes miss their reports.
+    private boolean isOnlyBusy(ClusterNode node, Throwable failure) {
+        PeerChannel channel = network.channel(node.raftAddress());
+        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
+                && channel.silence().compareTo(patience.dividedBy(2)) < 0
+                && !isDown(node.name());
     }
 
     /// All nodes of the cluster, by name.

@@ -64,6 +64,11 @@ public final class PeerChannel extends Channel {
         return connection.isConnected();
     }
 
+    /// The time since a call of any group last got a response from that node.
+    public Duration silence() {
+        return connection.silence();
+    }
+
     /// Makes new calls on a new connection, because the current connection is unresponsive. Open
     /// calls stay until their callers end them. A group cannot give up a connection that serves
     /// other groups.

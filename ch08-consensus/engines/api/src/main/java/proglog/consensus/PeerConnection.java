@@ -51,6 +51,7 @@ final class PeerConnection extends Channel {
     private final AtomicLong nextRetry = new AtomicLong(System.nanoTime());
     private final AtomicLong entryBytes = new AtomicLong();
     private volatile long heardNanos = System.nanoTime(); // of the last response
+    private volatile long abandonedNanos = heardNanos; // when it last gave up a connection
     private volatile boolean offersLinks; // as its last response said
 
     private PeerConnection(
@@ -162,11 +163,15 @@ final class PeerConnection extends Channel {
 
     /// Whether no call has got a response for a while.
     boolean isSilent() {
-        return System.nanoTime() - heardNanos > SILENCE_NANOS;
+        return Math.min(silence().toNanos(), System.nanoTime() - abandonedNanos) > SILENCE_NANOS;
+    }
+
+    Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - heardNanos);
     }
 
     void abandon() {
-        heardNanos = System.nanoTime(); // the next connection gets the same time
+        abandonedNanos = System.nanoTime(); // the next connection gets the same time
         missing("it does not respond");
         channel.enterIdle();
         links.abandon();

@@ -1,0 +1,113 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.consensus.PeerNetwork;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.NodesGrpc;
+import proglog.named.v1.ReportRequest;
+
+/// What the node `a` makes of the responses of the node `b`.
+@Tag("seconds")
+final class PolledNodeTest {
+
+    @AutoClose private static PeerNetwork network;
+
+    @AutoClose private PeerNetwork group;
+    private final AtomicInteger requests = new AtomicInteger();
+    private volatile Consumer<StreamObserver<NodeReport>> response =
+            reply -> {
+                reply.onNext(NodeReport.getDefaultInstance());
+                reply.onCompleted();
+            };
+
+    @BeforeAll
+    static void listen(@TempDir Path certificates) throws IOException {
+        network = LoneReplica.network(certificates);
+    }
+
+    @BeforeEach
+    void serve() throws IOException {
+        group = network.group("nodes-" + System.identityHashCode(this));
+        group.serve(
+                new NodesGrpc.NodesImplBase() {
+                    @Override
+                    public void report(ReportRequest request, StreamObserver<NodeReport> reply) {
+                        requests.incrementAndGet();
+                        response.accept(reply);
+                    }
+                });
+    }
+
+    // Returns when `b` has reported.
+    private NodeStatuses statuses(Duration patience) {
+        String address = "127.0.0.1:" + network.address().getPort();
+        var cluster =
+                (Consensus<?>)
+                        Proxy.newProxyInstance(
+                                Consensus.class.getClassLoader(),
+                                new Class<?>[] {Consensus.class},
+                                (_, _, _) -> List.of(new ClusterNode("b", address, address)));
+        var statuses =
+                new NodeStatuses(
+                        "a", cluster, group, patience, _ -> NodeReport.getDefaultInstance());
+        pollUntil(statuses, () -> statuses.of("b").isPresent());
+        return statuses;
+    }
+
+    private static void pollUntil(NodeStatuses statuses, BooleanSupplier condition) {
+        ScriptedNode.await(() -> {
+            statuses.poll();
+            return condition.getAsBoolean();
+        });
+    }
+
+    // A request is sent only after the one before it has ended.
+    private void fail(NodeStatuses statuses, Status status) {
+        response = reply -> reply.onError(status.asException());
+        int before = requests.get();
+        pollUntil(statuses, () -> requests.get() >= before + 2);
+    }
+
+    @Test
+    void aNodeThatHasJustRespondedKeepsItsReportIfTheNextOneIsLate() {
+        NodeStatuses statuses = statuses(Duration.ofHours(1));
+        fail(statuses, Status.DEADLINE_EXCEEDED);
+
+        assertThat(statuses.of("b")).isPresent();
+    }
+
+    @Test
+    void aNodeThatRejectsTheRequestIsDownAtOnce() {
+        NodeStatuses statuses = statuses(Duration.ofHours(1));
+        fail(statuses, Status.UNAVAILABLE);
+
+        assertThat(statuses.of("b")).isEmpty();
+    }
+
+    @Test
+    void aNodeThatRespondsToNothingIsDown() {
+        NodeStatuses statuses = statuses(Duration.ofMillis(500));
+        response = _ -> {};
+
+        pollUntil(statuses, () -> statuses.of("b").isEmpty());
+    }
+}
