@@ -10,8 +10,9 @@ import java.util.Optional;
 /// become candidates in turn, because the first may lack entries. A replica that learns of an
 /// election skips a turn, because it may not know the winner yet and would depose it.
 ///
-/// A turn is longer while many of the node's logs need a leader. Their elections share a disk and
-/// the CPUs, and a second candidate would only add to the work that delays the first.
+/// Turns pass more slowly while many of the node's logs need a leader. Their elections share a disk
+/// and the CPUs, and a second candidate would only add to the work that delays the first. Once most
+/// logs have a leader, the remaining logs wait no longer than a single log would.
 final class ElectionTurns {
 
     private static final long FIRST_TURN_NANOS = Duration.ofMillis(200).toNanos();
@@ -19,10 +20,10 @@ final class ElectionTurns {
 
     private static final long NANOS_PER_OTHER_LOG = Duration.ofMillis(25).toNanos();
 
-    private long turnNanos = TURN_NANOS;
     private long term;
     private Optional<Long> termSince = Optional.empty(); // empty if it was opened in that term
-    private Optional<Long> agreedSince = Optional.empty();
+    private Optional<Long> countedUntil = Optional.empty(); // empty without an agreement
+    private long waitedNanos; // since the first turn began, by a clock that many elections slow
     private int elections; // that this replica has begun since then
 
     /// @param term in which the replica was opened
@@ -32,9 +33,9 @@ final class ElectionTurns {
 
     /// The log has a leader, or too few replicas say that it has none.
     void disagree() {
-        agreedSince = Optional.empty();
+        countedUntil = Optional.empty();
+        waitedNanos = 0;
         elections = 0;
-        turnNanos = TURN_NANOS;
     }
 
     /// Records that the replica is in the term `current` at `nanos`.
@@ -50,15 +51,19 @@ final class ElectionTurns {
     /// @param place its place among the replicas that may be candidates, from 0
     /// @param leaderless how many of the node's logs need a leader
     boolean takeTurn(int place, long leaderless, long nanos) {
-        turnNanos = Math.max(turnNanos, TURN_NANOS + (leaderless - 1) * NANOS_PER_OTHER_LOG);
-        long since = agreedSince.orElse(nanos);
-        agreedSince = Optional.of(since);
+        long turnNanos = TURN_NANOS + Math.max(0, leaderless - 1) * NANOS_PER_OTHER_LOG;
+        long counted = countedUntil.orElse(nanos + (term == 0 ? 0 : FIRST_TURN_NANOS));
+        countedUntil = Optional.of(nanos - counted < 0 ? counted : nanos);
+        if (nanos - counted < 0) {
+            return false;
+        }
+        waitedNanos += (long) ((nanos - counted) * ((double) TURN_NANOS / turnNanos));
         // Each round takes longer, because an election on a busy machine may need more than one
         // turn.
         long round = (long) Placement.COPIES * elections * (elections + 1) / 2;
         long turn = place * (elections + 1L) + round;
         boolean isDue =
-                nanos - since >= (term == 0 ? 0 : FIRST_TURN_NANOS) + turn * turnNanos
+                waitedNanos >= turn * TURN_NANOS
                         && termSince.filter(heard -> nanos - heard < turnNanos).isEmpty();
         elections += isDue ? 1 : 0;
         return isDue;

@@ -50,22 +50,40 @@ final class ElectionTurnsTest {
     }
 
     @Test
-    void manyElectionsDelayOnlyTheSecondCandidateAndOnlyUntilALeaderIsFound() {
-        ElectionTurns first = new ElectionTurns(4);
-        ElectionTurns second = new ElectionTurns(4);
-        assertThat(first.takeTurn(0, 81, 0)).isFalse();
-        assertThat(second.takeTurn(1, 81, 0)).isFalse();
+    void manyElectionsDelayOnlyTheSecondCandidate() {
+        assertThat(stands(new ElectionTurns(4), 0, 85, 0, 4000)).containsExactly(200);
+        assertThat(stands(new ElectionTurns(4), 1, 85, 0, 4000)).containsExactly(3000);
+    }
 
-        assertThat(stands(first, 0, 0, 4000)).containsExactly(200);
-        assertThat(stands(second, 1, 0, 4000)).containsExactly(2900);
-        second.disagree();
-        assertThat(stands(second, 1, 5000, 6000)).containsExactly(5900);
+    @Test
+    void theLastLogWithoutALeaderNoLongerWaitsForTheOtherElections() {
+        ElectionTurns second = new ElectionTurns(4);
+        ElectionTurns third = new ElectionTurns(4);
+        assertThat(stands(second, 1, 85, 0, 1650)).isEmpty(); // half of a turn
+        assertThat(stands(third, 2, 85, 0, 1650)).isEmpty();
+
+        assertThat(stands(second, 1, 1650, 3000)).containsExactly(1950);
+        assertThat(stands(third, 2, 1650, 3000)).containsExactly(2650);
+    }
+
+    @Test
+    void theTurnsBeginAgainAfterALeaderWasFound() {
+        ElectionTurns turns = new ElectionTurns(4);
+        assertThat(stands(turns, 1, 0, 4000)).containsExactly(900, 3700);
+        turns.disagree();
+
+        assertThat(stands(turns, 1, 5000, 6000)).containsExactly(5900);
+    }
+
+    private static List<Integer> stands(ElectionTurns turns, int place, int from, int to) {
+        return stands(turns, place, 1, from, to);
     }
 
     // The milliseconds at which it stands, when it is asked every 50.
-    private static List<Integer> stands(ElectionTurns turns, int place, int from, int to) {
+    private static List<Integer> stands(
+            ElectionTurns turns, int place, int leaderless, int from, int to) {
         return IntStream.iterate(from, millis -> millis < to, millis -> millis + 50)
-                .filter(millis -> turns.takeTurn(place, 1, nanos(millis)))
+                .filter(millis -> turns.takeTurn(place, leaderless, nanos(millis)))
                 .boxed()
                 .toList();
     }
