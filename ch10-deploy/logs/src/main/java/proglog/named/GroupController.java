@@ -1,7 +1,6 @@
 package proglog.named;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +71,7 @@ final class GroupController {
                 !now.isSelf()
                         && now.leader().filter(leader -> mayLead(log, leader, now.term())).isEmpty()
                         && !isLedByAnother(log, now.term());
-        if (!now.isSelf() || !reports.isFit(log, log.getCopies(0).getNode())) {
+        if (!now.isSelf() || !reports.replicas(log).isPreferredLeaderSettled()) {
             steady = Deadline.after(STEADY);
         }
         catchUp.look(
@@ -132,20 +131,17 @@ final class GroupController {
             return false;
         }
         // In a new log, a replica that is still being opened keeps its turn. If another replica
-        // took that turn, the log would change its leader again a few seconds later. A longer log
-        // comes first, because a replica that lacks entries would not be elected.
+        // took that turn, the log would change its leader again a few seconds later.
         List<String> inLine =
                 voters.stream()
                         .filter(name ->
                                 orphans.contains(name)
                                         || (term == 0 && reports.of(name).isPresent()))
-                        .sorted(
-                                Comparator.comparingLong(name ->
-                                        -reports.open(log, name)
-                                                .map(CopyReport::getNext)
-                                                .orElse(0L)))
                         .toList();
-        return turns.takeTurn(inLine.indexOf(node.name()), leaderless, System.nanoTime());
+        return turns.takeTurn(
+                reports.replicas(log).longestFirst(inLine).indexOf(node.name()),
+                leaderless,
+                System.nanoTime());
     }
 
     // The catalogue may be behind that of the last leader.

@@ -42,8 +42,8 @@ import proglog.security.Authorizer;
 /// [#start]. Thread-safe, except [#start] and [#close].
 public final class NamedLogs implements AutoCloseable {
 
-    private static final int OPENED_AT_ONCE =
-            Math.clamp(2L * Runtime.getRuntime().availableProcessors(), 3, 8);
+    // More than there are CPUs, because opening mostly waits: for syncs, and for threads to start.
+    private static final int OPENED_AT_ONCE = 16;
     private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
     private static final Duration THREAD_END = Duration.ofSeconds(1);
 
@@ -109,7 +109,7 @@ public final class NamedLogs implements AutoCloseable {
                         admission,
                         telemetry,
                         backups,
-                        new Semaphore(OPENED_AT_ONCE),
+                        new Semaphore(OPENED_AT_ONCE, true),
                         new AtomicReference<>(""),
                         log -> routes().groupPositions(log),
                         events::release);

@@ -183,6 +183,7 @@ final class Reconciler {
                         .setFormat(LogFormat.OWN)
                         .setMaxCopies(node.maxCopies())
                         .setIsStopping(isStopping)
+                        .setIsOpening(node.opening().hasQueuedThreads())
                         .setPlacement(node.catalogue().state().getPlacement())
                         .setKafkaAddr(node.kafkaAddress().get());
         for (LogState log : node.catalogue().state().getLogsMap().values()) {

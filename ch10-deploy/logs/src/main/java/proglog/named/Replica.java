@@ -260,6 +260,7 @@ final class Replica implements AutoCloseable {
                         .setTerm(now.term())
                         .setLeads(now.isSelf())
                         .setNext(end())
+                        .setLastIndex(JRaftGroups.lastIndex(raft))
                         .setNeedsEntry(state.cleaning().needsEntry())
                         .setIsOrphaned(controller.isOrphaned())
                         .setIsBehind(!controller.catchUp().isInSync())

@@ -198,11 +198,7 @@ final class ReplicaLifecycle {
     private void claim(LogState log, CopyState seen) throws IOException {
         Optional<Long> proposed =
                 files.ticket().filter(own -> own != seen.getTicket() && !files.hasLog());
-        if (proposed.isEmpty()) {
-            keepIfLastCopy();
-            files.setAside();
-        }
-        long ticket = proposed.isPresent() ? proposed.get() : files.newTicket();
+        long ticket = proposed.isPresent() ? proposed.get() : startAfresh();
         node.editor()
                 .edit(
                         log,
@@ -217,6 +213,18 @@ final class ReplicaLifecycle {
                                             }
                                             copy.setTicket(ticket);
                                         }));
+    }
+
+    // Hundreds of replicas that synced at once would stall the default log, which they need next.
+    private long startAfresh() throws IOException {
+        node.opening().acquireUninterruptibly();
+        try {
+            keepIfLastCopy();
+            files.setAside();
+            return files.newTicket();
+        } finally {
+            node.opening().release();
+        }
     }
 
     private void seed(LogState log, CopyState copy) throws IOException {

@@ -24,7 +24,7 @@ import proglog.observability.Telemetry;
 /// @param disk how much room there is for appends
 /// @param admission rejects the appends beyond that
 /// @param backups serves the files of a replica to other nodes
-/// @param opening limits how many replicas are opened at once
+/// @param opening limits how many replicas are created or opened at once
 /// @param kafkaAddress where clients reach the node's Kafka port; empty without one
 /// @param groupPositions the positions of consumer groups in a log
 /// @param wakeUp makes the [Reconciler] look at all logs soon

@@ -1,9 +1,11 @@
 package proglog.named;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState;
@@ -60,6 +62,32 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
 
     private boolean works(String node) {
         return report(node).getIsOpen() && report(node).getProblem().isEmpty();
+    }
+
+    /// `nodes` in the order in which their replicas should become candidates: a replica that lacks
+    /// entries would not be elected. An entry need not hold a record, but a node of an earlier
+    /// version counts only records, and all nodes must find the same order.
+    List<String> longestFirst(List<String> nodes) {
+        boolean haveIndexes =
+                nodes.stream()
+                        .map(this::report)
+                        .filter(CopyReport::getIsOpen)
+                        .allMatch(CopyReport::hasLastIndex);
+        ToLongFunction<CopyReport> length =
+                haveIndexes ? CopyReport::getLastIndex : CopyReport::getNext;
+        return nodes.stream()
+                .sorted(Comparator.comparingLong(node -> -length.applyAsLong(report(node))))
+                .toList();
+    }
+
+    /// Whether the preferred leader could lead, and its node has time for that. While a node opens
+    /// its replicas, transfers of leadership would only delay them.
+    boolean isPreferredLeaderSettled() {
+        String preferred = log.getCopies(0).getNode();
+        return works(preferred)
+                && reports.apply(preferred)
+                        .filter(said -> !said.getIsStopping() && !said.getIsOpening())
+                        .isPresent();
     }
 
     /// How far the replica on `node` has got, in words for an operator.

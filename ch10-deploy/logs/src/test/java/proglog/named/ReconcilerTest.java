@@ -133,6 +133,21 @@ final class ReconcilerTest {
     }
 
     @Test
+    void aNewReplicaWaitsForItsTurnBeforeItWritesAndTellsOtherNodes() {
+        node.context.opening().acquireUninterruptibly();
+        LogState log = node.create(1, "a");
+        try {
+            lookUntil(() -> reconciler.report(false).getIsOpening());
+            assertThat(files(1)).doesNotExist();
+        } finally {
+            node.context.opening().release();
+        }
+
+        assertThat(open(log).report(false).hasLastIndex()).isTrue();
+        assertThat(reconciler.report(false).getIsOpening()).isFalse();
+    }
+
+    @Test
     void tellsOtherNodesThatItStops() {
         assertThat(reconciler.report(false).getIsStopping()).isFalse();
         reconciler.handOver(false);

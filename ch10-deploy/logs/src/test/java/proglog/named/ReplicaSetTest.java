@@ -53,6 +53,37 @@ final class ReplicaSetTest {
     }
 
     @Test
+    void theReplicaWithTheMostEntriesIsTheFirstCandidateEvenIfTheyHoldNoRecords() {
+        reports("a", open(5).setLastIndex(7));
+        reports("b", open(5).setLastIndex(8));
+
+        assertThat(replicas().longestFirst(List.of("a", "b", "c"))).containsExactly("b", "a", "c");
+    }
+
+    @Test
+    void candidatesAreOrderedByTheirRecordsWhileOneRunsAnEarlierVersion() {
+        reports("a", open(5).setLastIndex(7));
+        reports("b", open(5).setLastIndex(8));
+        reports("c", open(6));
+
+        assertThat(replicas().longestFirst(List.of("a", "b", "c"))).containsExactly("c", "a", "b");
+    }
+
+    @Test
+    void aPreferredLeaderIsNotSettledWhileItsNodeOpensOtherReplicas() {
+        assertThat(replicas().isPreferredLeaderSettled()).isFalse();
+        reports("a", open(5));
+        assertThat(replicas().isPreferredLeaderSettled()).isTrue();
+
+        NodeReport opening =
+                replicas().reports().apply("a").orElseThrow().toBuilder()
+                        .setIsOpening(true)
+                        .build();
+        answers.put("a", new NodeStatuses.Answer(Optional.of(opening), Status.OK));
+        assertThat(replicas().isPreferredLeaderSettled()).isFalse();
+    }
+
+    @Test
     void aReplicaThatIsBehindAndLacksRecordsIsNotInSync() {
         reports("a", open(900).setLeads(true));
         reports("b", open(800));

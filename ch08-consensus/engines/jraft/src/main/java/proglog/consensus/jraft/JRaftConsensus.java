@@ -208,6 +208,10 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         return raft.term();
     }
 
+    long lastIndex() {
+        return raft.log().nextIndex() - 1;
+    }
+
     void standForElection(long term) {
         EarlyElection.begin(raft, term);
     }

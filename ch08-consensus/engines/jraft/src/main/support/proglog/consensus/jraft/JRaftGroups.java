@@ -49,6 +49,11 @@ public final class JRaftGroups {
         return ((JRaftConsensus<?>) group).term();
     }
 
+    /// The index of the last entry in this node's Raft log of `group`. It does not wait.
+    public static long lastIndex(Consensus<?> group) {
+        return ((JRaftConsensus<?>) group).lastIndex();
+    }
+
     /// Gives this node's replica in `group` the retention of `config`. It does not wait, and
     /// touches neither appends in flight nor leadership.
     ///
