@@ -87,11 +87,10 @@ final class ClusterObserver {
         return await(timeout, () -> context.connections().servers(node.number()).isPresent());
     }
 
-    /// Waits until `/health/ready` of `node` answers 200.
-    boolean awaitReady(TortureNode node, Duration timeout) throws InterruptedException {
-        boolean isReady = awaitSupervised(timeout, () -> isReady(node));
-        context.history().note(node + (isReady ? " is ready" : " is not ready"));
-        return isReady;
+    /// Waits until `/health/ready` of every regular node responds with 200.
+    boolean awaitAllReady(Duration timeout) throws InterruptedException {
+        return awaitSupervised(
+                timeout, () -> cluster.voters().stream().allMatch(ClusterObserver::isReady));
     }
 
     private static boolean isReady(TortureNode node) {
@@ -150,8 +149,9 @@ final class ClusterObserver {
         return awaitSupervised(timeout, () -> context.acknowledged() >= enough);
     }
 
-    // In the meantime, restarts nodes that have exited, as systemd or Kubernetes would.
-    private boolean awaitSupervised(Duration timeout, BooleanSupplier condition)
+    /// Waits until `condition` holds, and meanwhile restarts nodes that have exited, as systemd or
+    /// Kubernetes would.
+    boolean awaitSupervised(Duration timeout, BooleanSupplier condition)
             throws InterruptedException {
         return await(
                 timeout,

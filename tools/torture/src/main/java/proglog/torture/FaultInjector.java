@@ -24,11 +24,12 @@ final class FaultInjector {
     FaultInjector(
             TortureCluster cluster,
             ClusterObserver observer,
+            RecoveryWatch recovery,
             LogOperator operator,
             ClientContext context,
             ViolationLog violations) {
         this.partitions = new PartitionFaults(cluster);
-        this.members = new MembershipFaults(observer, context.sickness(), violations);
+        this.members = new MembershipFaults(observer, recovery, context.sickness(), violations);
         this.files = new FileFaults(observer, context, violations);
         this.logs = new LogFaults(cluster, operator, context, violations);
         this.clients = new ClientFaults(cluster, operator, context, violations);

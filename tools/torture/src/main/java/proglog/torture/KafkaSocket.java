@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -79,17 +80,27 @@ final class KafkaSocket implements AutoCloseable {
 
     /// A request to append the number 0 to the first partition of `topic`.
     static ProduceRequest produce(String topic) {
-        var partition =
-                new ProduceRequestData.PartitionProduceData()
-                        .setRecords(
-                                MemoryRecords.withRecords(
-                                        Compression.NONE, new SimpleRecord(new byte[Long.BYTES])));
-        var data = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(TIMEOUT_MILLIS);
+        return produce(topic, List.of(0), Duration.ofMillis(TIMEOUT_MILLIS));
+    }
+
+    /// The same for each of `partitions`, with the `timeout` for the node's response.
+    static ProduceRequest produce(String topic, List<Integer> partitions, Duration timeout) {
+        var records =
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[Long.BYTES]));
+        var appends =
+                partitions.stream()
+                        .map(index ->
+                                new ProduceRequestData.PartitionProduceData()
+                                        .setIndex(index)
+                                        .setRecords(records))
+                        .toList();
+        var data =
+                new ProduceRequestData().setAcks((short) -1).setTimeoutMs((int) timeout.toMillis());
         data.topicData()
                 .add(
                         new ProduceRequestData.TopicProduceData()
                                 .setName(topic)
-                                .setPartitionData(List.of(partition)));
+                                .setPartitionData(appends));
         return new ProduceRequest(data, PRODUCE_VERSION);
     }
 

@@ -60,11 +60,16 @@ final class LogOperator {
 
     /// Creates a log that keeps all records.
     NamedLog create(String name) throws InterruptedException {
+        return create(name, 1);
+    }
+
+    /// The same for a topic; returns its first partition.
+    NamedLog create(String name, int partitions) throws InterruptedException {
         return insist(
                 name,
                 () -> {
                     try {
-                        return client.logs().create(name, KEEP_ALL);
+                        return client.logs().create(name, KEEP_ALL, partitions);
                     } catch (IllegalArgumentException _) { // an attempt in doubt has created it
                         return client.log(name);
                     }

@@ -40,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
         footer = {
             "  sudo ./proglog torture --faults 40",
             "  sudo ./proglog torture --minutes 30 --nodes 5 --seed 7",
+            "  sudo ./proglog torture --faults 12 --logs 1 --partitions 100 --pause 100",
             "  sudo ./proglog torture --minutes 5 --upgrade-from ../proglog-released",
             "  ./proglog torture --minutes 5 --engine atomix --keep torture-logs"
         })
@@ -92,8 +93,10 @@ public final class Main implements Callable<Integer> {
             Capabilities capabilities = Capabilities.here();
             capabilities.requireEverything();
             capabilities.lacks().forEach(lack -> err.println("proglog torture: " + lack));
-            TortureSettings settings = change.apply(options.settings());
+            TortureSettings asked = change.apply(options.settings());
             Path directory = directory();
+            progress.show("archiving the nodes' classes");
+            TortureSettings settings = ClassArchive.addTo(asked, directory);
             TortureReport report = TortureRun.of(settings, directory, capabilities, progress);
             progress.show("");
             print(report);

@@ -34,6 +34,7 @@ final class MarkdownReport {
                         report.terms(),
                         report.longestGapMillis()));
         faults(report, lines);
+        recoveries(report.recoveries(), lines);
         lines.addAll(List.of("", "| operations | |", "|---|---:|"));
         report.operations()
                 .forEach((name, count) ->
@@ -64,6 +65,28 @@ final class MarkdownReport {
                                         kind.count(),
                                         kind.longestGapMillis(),
                                         kind.longestHealingMillis())));
+    }
+
+    private static void recoveries(List<RecoveryTimes> all, List<String> lines) {
+        if (all.isEmpty()) {
+            return;
+        }
+        lines.add("");
+        lines.add("| recovery from | all partitions take appends, ms | all nodes are ready, ms |");
+        lines.add("|---|---:|---:|");
+        all.forEach(one -> lines.add(row(one)));
+        long appends = all.stream().mapToLong(RecoveryTimes::appendsMillis).max().orElseThrow();
+        long ready = all.stream().mapToLong(RecoveryTimes::readyMillis).max().orElseThrow();
+        lines.add(row(new RecoveryTimes("longest", appends, ready)));
+    }
+
+    private static String row(RecoveryTimes times) {
+        return String.format(
+                Locale.ROOT,
+                "| %s | %,d | %,d |",
+                times.after(),
+                times.appendsMillis(),
+                times.readyMillis());
     }
 
     private static void list(String title, List<String> items, List<String> lines) {

@@ -11,11 +11,17 @@ final class MembershipFaults {
     private static final Duration MEMBERSHIP = Duration.ofSeconds(30);
 
     private final ClusterObserver observer;
+    private final RecoveryWatch recovery;
     private final Sickness sickness;
     private final ViolationLog violations;
 
-    MembershipFaults(ClusterObserver observer, Sickness sickness, ViolationLog violations) {
+    MembershipFaults(
+            ClusterObserver observer,
+            RecoveryWatch recovery,
+            Sickness sickness,
+            ViolationLog violations) {
         this.observer = observer;
+        this.recovery = recovery;
         this.sickness = sickness;
         this.violations = violations;
     }
@@ -71,8 +77,8 @@ final class MembershipFaults {
         node.start();
     }
 
-    /// Gives one node after the other an empty disk. As an operator's script, it waits for nothing
-    /// but the readiness probe.
+    /// Gives one node after the other an empty disk. As an operator's script, it waits for the
+    /// readiness probes, and does not look at the replicas.
     void replaceAllDisks(List<TortureNode> nodes, Random random, Fault fault)
             throws IOException, InterruptedException {
         for (TortureNode node : nodes) {
@@ -84,9 +90,7 @@ final class MembershipFaults {
             }
             node.disk().wipe();
             node.start();
-            if (!observer.awaitReady(
-                    node, observer.withCopying(TortureRun.START.plus(MEMBERSHIP)))) {
-                violations.addTimeout("a node with an empty disk becomes ready", node, fault);
+            if (!recovery.measure("fault %s, the empty disk of %s".formatted(fault, node))) {
                 return;
             }
             sickness.ends(node.name());

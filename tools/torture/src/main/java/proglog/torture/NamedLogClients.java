@@ -24,6 +24,7 @@ final class NamedLogClients {
     private final TortureSettings settings;
     private final TortureCluster cluster;
     private final LogOperator operator;
+    private final RecoveryWatch recovery;
     private final ClientContext context;
     private final ViolationLog violations;
     private final List<NamedLogWriter> writers = new ArrayList<>();
@@ -34,11 +35,13 @@ final class NamedLogClients {
             TortureSettings settings,
             TortureCluster cluster,
             LogOperator operator,
+            RecoveryWatch recovery,
             ClientContext context,
             ViolationLog violations) {
         this.settings = settings;
         this.cluster = cluster;
         this.operator = operator;
+        this.recovery = recovery;
         this.context = context;
         this.violations = violations;
     }
@@ -50,6 +53,8 @@ final class NamedLogClients {
             return;
         }
         grantRights(names.getLast());
+        recovery.start(operator);
+        int first = names.size() + settings.goal().partitions();
         for (String name : names) {
             var writer =
                     new NamedLogWriter(
@@ -62,9 +67,7 @@ final class NamedLogClients {
             Duration life = settings.timing().longest().multipliedBy(4).plusSeconds(30);
             clients.add(name, () -> writer.run(life, 4 * settings.timing().pause().toMillis()));
         }
-        var _ =
-                ClusterObserver.await(
-                        TortureRun.START, () -> operator.list().size() == names.size());
+        var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == first);
         new KafkaClients(cluster, operator, settings.seed(), context, violations)
                 .start(clients, 16 * settings.timing().pause().toMillis());
         var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == count());
@@ -107,9 +110,13 @@ final class NamedLogClients {
         }
     }
 
-    // With the partitions of the topic, and the log of the groups.
+    // With the partitions of the topics, and the log of the groups.
     private int count() {
-        return writers.size() + KafkaClients.PARTITIONS + 1 + (hasCompactedTopic ? 1 : 0);
+        return writers.size()
+                + settings.goal().partitions()
+                + KafkaClients.PARTITIONS
+                + 1
+                + (hasCompactedTopic ? 1 : 0);
     }
 
     /// Waits until Kafka's group has committed, if it runs, so that a backup has a group to

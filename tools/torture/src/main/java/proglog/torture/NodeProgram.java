@@ -50,6 +50,16 @@ record NodeProgram(List<Path> classPath, List<String> java, List<String> options
         return new NodeProgram(Stream.of(places).map(Path::of).toList(), List.of(main), List.of());
     }
 
+    /// `proglog` from the class path of this process, without the classes of this tool.
+    static NodeProgram current() {
+        String tool = NodeProgram.class.getName().replace('.', '/') + ".class";
+        List<Path> others =
+                of(MAIN).classPath().stream()
+                        .filter(place -> !Files.exists(place.resolve(tool)))
+                        .toList();
+        return new NodeProgram(others, List.of(MAIN), List.of());
+    }
+
     /// `proglog` as it is built in another checkout.
     static NodeProgram in(Path checkout) throws IOException {
         Path target = checkout.resolve("ch10-deploy/target");

@@ -121,6 +121,12 @@ final class TortureNode {
         }
     }
 
+    /// Starts the node with the program under test, also in a run that begins with a former one.
+    synchronized void startUpgraded(NodeStarter.Mode mode) throws IOException {
+        isStarted = true;
+        start(mode);
+    }
+
     /// Starts `proglog restore` for its data directory.
     Process restore(Path backup) throws IOException {
         return starter.restore(this, backup);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -106,6 +107,29 @@ final class TortureOptions {
                         + " nodes, also move replicas. Default: 0.")
     private int logs;
 
+    @Option(
+            names = "--partitions",
+            paramLabel = "<n>",
+            description =
+                    "Partitions of the topic with which a run with --logs measures its recoveries."
+                            + " Default: 3.")
+    private Optional<Integer> partitions = Optional.empty();
+
+    @Option(
+            names = "--appends-within",
+            paramLabel = "<s>",
+            description =
+                    "Fail unless each of those partitions acknowledges an append within this time"
+                            + " after the faults are healed.")
+    private Optional<Long> appendsSeconds = Optional.empty();
+
+    @Option(
+            names = "--ready-within",
+            paramLabel = "<s>",
+            description =
+                    "Fail unless every node is ready within this time after the faults are healed.")
+    private Optional<Long> readySeconds = Optional.empty();
+
     /// The settings; an invalid option is an `IllegalArgumentException`.
     TortureSettings settings() throws IOException {
         Timing timing = faults == null ? Timing.thorough() : Timing.quick();
@@ -120,12 +144,26 @@ final class TortureOptions {
                 Duration.ofMinutes(minutes),
                 pauseMillis.map(Duration::ofMillis).map(timing::withPause).orElse(timing),
                 RECOVERY,
-                program(checkout).orElse(NodeProgram.of(NodeProgram.MAIN)),
+                program(checkout).orElseGet(NodeProgram::current),
                 program(former),
                 new DiskBudget(retain * DiskBudget.MEBIBYTE),
                 engine,
                 accessList,
-                logs);
+                logs,
+                goal());
+    }
+
+    private RecoveryGoal goal() {
+        if (logs == 0
+                && Stream.of(partitions, appendsSeconds, readySeconds)
+                        .anyMatch(Optional::isPresent)) {
+            throw new IllegalArgumentException(
+                    "--partitions, --appends-within and --ready-within need --logs 1 or more");
+        }
+        return new RecoveryGoal(
+                partitions.orElse(RecoveryGoal.DEFAULT.partitions()),
+                appendsSeconds.map(Duration::ofSeconds),
+                readySeconds.map(Duration::ofSeconds));
     }
 
     private FaultKind kind(String name) {

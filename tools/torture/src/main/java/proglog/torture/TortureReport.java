@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 /// @param machine processors and operating system
 /// @param leftOut faults that are not possible on this machine, with the reason
 /// @param faults results by kind of fault
+/// @param recoveries the times of each recovery, in a run with named logs
 /// @param operations number of operations by outcome, and other figures
 /// @param records number of acknowledged records
 /// @param terms number of terms in which appends were acknowledged
@@ -35,6 +36,7 @@ record TortureReport(
         String machine,
         List<String> leftOut,
         Map<String, Kind> faults,
+        List<RecoveryTimes> recoveries,
         Map<String, Long> operations,
         long records,
         long terms,
@@ -64,6 +66,7 @@ record TortureReport(
 
     TortureReport {
         leftOut = List.copyOf(leftOut);
+        recoveries = List.copyOf(recoveries);
         violations = List.copyOf(violations);
     }
 
@@ -73,6 +76,7 @@ record TortureReport(
             Instant began,
             ClientContext context,
             List<FinishedFault> done,
+            List<RecoveryTimes> recoveries,
             List<Violation> violations) {
         History history = context.history();
         Unavailability gaps = Unavailability.of(history.appends());
@@ -86,6 +90,7 @@ record TortureReport(
                 describeMachine(),
                 capabilities.lacks(),
                 byKind(done, gaps),
+                recoveries,
                 operations(context),
                 records(history.appends()),
                 terms(history.appends()),

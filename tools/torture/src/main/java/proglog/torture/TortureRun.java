@@ -30,6 +30,7 @@ final class TortureRun {
     private final ViolationLog violations;
     private final Proglog library;
     private final ChannelCredentials credentials;
+    private final RecoveryWatch recovery;
     private final NamedLogClients named;
     private final FaultInjector injector;
     private final List<FinishedFault> finishedFaults = new ArrayList<>();
@@ -52,8 +53,13 @@ final class TortureRun {
         this.library = library;
         this.credentials = credentials;
         LogOperator operator = new LogOperator(cluster, credentials, library, context.history());
-        this.named = new NamedLogClients(settings, cluster, operator, context, violations);
-        this.injector = new FaultInjector(cluster, observer, operator, context, violations);
+        this.recovery =
+                new RecoveryWatch(
+                        settings.goal(), cluster, observer, context.history(), violations);
+        this.named =
+                new NamedLogClients(settings, cluster, operator, recovery, context, violations);
+        this.injector =
+                new FaultInjector(cluster, observer, recovery, operator, context, violations);
     }
 
     /// Executes the run; its files are in `directory`.
@@ -82,6 +88,7 @@ final class TortureRun {
                     began,
                     context,
                     run.finishedFaults,
+                    run.recovery.measured(),
                     run.violations.all());
         }
     }
@@ -156,7 +163,7 @@ final class TortureRun {
         long start = context.history().now();
         new EpisodeRunner(cluster, observer, context, injector).run(episode);
         long reverted = context.history().now();
-        boolean goesOn = hasRecovered("fault " + episode);
+        boolean goesOn = recovery.measure("fault " + episode) && hasRecovered("fault " + episode);
         for (Fault fault : episode.faults()) {
             finishedFaults.add(new FinishedFault(fault, start, reverted, context.history().now()));
         }

@@ -21,6 +21,7 @@ import java.util.Set;
 /// @param engine the consensus engine
 /// @param accessList directory of model.conf and policy.csv
 /// @param logs number of named logs
+/// @param goal for the recovery of a run with named logs
 record TortureSettings(
         long seed,
         Set<FaultKind> kinds,
@@ -34,7 +35,8 @@ record TortureSettings(
         DiskBudget budget,
         String engine,
         Path accessList,
-        int logs) {
+        int logs,
+        RecoveryGoal goal) {
 
     /// Rejects invalid settings.
     TortureSettings {
@@ -92,6 +94,7 @@ record TortureSettings(
                 budget,
                 engine,
                 accessList,
-                logs);
+                logs,
+                goal);
     }
 }

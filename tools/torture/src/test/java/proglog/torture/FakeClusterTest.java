@@ -32,7 +32,8 @@ final class FakeClusterTest {
                         DiskBudget.UNLIMITED,
                         "course", // which has no backups, either
                         Path.of("../../ch05-security/acl"),
-                        0);
+                        0,
+                        RecoveryGoal.DEFAULT);
         StatusLine silent = new StatusLine(new PrintWriter(new StringWriter()), false);
         Capabilities bare =
                 new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of("only processes"));

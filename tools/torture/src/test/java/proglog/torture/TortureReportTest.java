@@ -2,6 +2,7 @@ package proglog.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class TortureReportTest {
                     "4 cores, Linux",
                     List.of("no faults that need network: ip is missing"),
                     Map.of("kill leader", new TortureReport.Kind(2, 1_234, 9_000, 4_000)),
+                    List.of(
+                            new RecoveryTimes("fault 1", 2_500, 3_000),
+                            new RecoveryTimes("fault 2", 900, 12_000)),
                     Map.of("appends acknowledged", 10_000L),
                     20_000,
                     5,
@@ -40,6 +44,7 @@ final class TortureReportTest {
                         "# Torture: FAILED\n\n2 faults in 61 s on 3 nodes (engine jraft, seed 7)")
                 .contains("20,000 records acknowledged in 5 terms")
                 .contains("\n| kill leader | 2 | 1,234 | 4,000 |\n")
+                .contains("\n| fault 2 | 900 | 12,000 |\n| longest | 2,500 | 12,000 |\n")
                 .contains("\n| appends acknowledged | 10,000 |\n")
                 .contains("\n## Left out\n\n- no faults that need network: ip is missing\n")
                 .endsWith(
@@ -59,6 +64,27 @@ final class TortureReportTest {
         assertThat(json.get("faults").get("kill leader").get("count").asInt()).isEqualTo(2);
         assertThat(json.get("violations").get(0).get("promise").asString())
                 .isEqualTo("at most one leader per term");
+    }
+
+    @Test
+    void aRecoveryViolatesOnlyTheLimitsThatItExceeds() {
+        var goal =
+                new RecoveryGoal(
+                        100,
+                        Optional.of(Duration.ofSeconds(15)),
+                        Optional.of(Duration.ofSeconds(60)));
+
+        assertThat(new RecoveryTimes("fault 1", 15_000, 60_000).violations(goal)).isEmpty();
+        assertThat(new RecoveryTimes("fault 1", 15_001, 60_000).violations(goal))
+                .containsExactly(
+                        new Violation(
+                                RecoveryTimes.APPENDS,
+                                "15001 ms after fault 1, and the limit is 15 s"));
+        assertThat(new RecoveryTimes("fault 1", 15_000, 60_001).violations(goal))
+                .extracting(Violation::promise)
+                .containsExactly(RecoveryTimes.READY);
+        assertThat(new RecoveryTimes("fault 1", 80_000, 80_000).violations(RecoveryGoal.DEFAULT))
+                .isEmpty();
     }
 
     @Test

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +38,6 @@ final class TortureTest {
                     .filter(kind -> kind.reach() != FaultKind.Reach.LOGS)
                     .collect(Collectors.toSet());
     private static final Path ACCESS_LIST = Path.of("../../ch05-security/acl");
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int LAST_LINES = 25;
 
     // Clients leave the processors to nodes that start; an election takes less time than a fault.
@@ -55,7 +52,6 @@ final class TortureTest {
     @Timeout(900)
     void keepsEveryPromise() throws Exception {
         RequiredCapabilities.require();
-        rehearse();
         StringWriter logFile = new StringWriter();
         CommandLine command = Main.commandLine(settings -> settings.with(KINDS, BRISK, nodes()));
         command.setOut(new PrintWriter(logFile, true));
@@ -71,6 +67,8 @@ final class TortureTest {
                         "1",
                         "--logs",
                         "1",
+                        "--partitions",
+                        "1",
                         "--keep",
                         directory.toString(),
                         "--acl",
@@ -82,59 +80,17 @@ final class TortureTest {
         }
         assertThat(exitCode).as(logFile.toString()).isZero();
         assertThat(logFile.toString())
-                .startsWith("# Torture: passed\n\n" + KINDS.size() + " faults in ");
+                .startsWith("# Torture: passed\n\n" + KINDS.size() + " faults in ")
+                .contains("\n| longest | ");
     }
 
-    // The first node writes a class data archive when it stops; with it, other nodes start in half
-    // the time.
-    private void rehearse() throws IOException, InterruptedException {
-        TortureSettings settings =
-                new TortureSettings(
-                        1,
-                        KINDS,
-                        3,
-                        Optional.empty(),
-                        TIMEOUT,
-                        BRISK,
-                        TIMEOUT,
-                        nodes(),
-                        Optional.empty(),
-                        DiskBudget.UNLIMITED,
-                        "jraft",
-                        ACCESS_LIST,
-                        0);
-        Capabilities bare = new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of());
-        Path own = directory.resolve("rehearsal");
-        try (TortureCluster cluster = TortureCluster.prepare(settings, own, bare)) {
-            TortureNode node = cluster.voters().getFirst();
-            node.start();
-            ClusterObserver.await(TIMEOUT, () -> says(node, "is up"));
-            node.stop();
-        }
-    }
-
-    private static boolean says(TortureNode node, String words) {
-        try {
-            return Files.readString(node.logFile()).contains(words);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    // Java makes an archive of jars alone.
-    private NodeProgram nodes() {
+    // Jars alone, so that the nodes get a class data archive.
+    private static NodeProgram nodes() {
         List<Path> jars =
                 NodeProgram.of(NodeProgram.MAIN).classPath().stream()
                         .filter(place -> place.toString().endsWith(".jar"))
                         .toList();
-        return new NodeProgram(
-                jars,
-                List.of(
-                        "-XX:+AutoCreateSharedArchive",
-                        "-XX:SharedArchiveFile=" + directory.resolve("nodes.jsa"),
-                        "-Xlog:cds=off",
-                        NodeProgram.MAIN),
-                OPTIONS);
+        return new NodeProgram(jars, List.of(NodeProgram.MAIN), OPTIONS);
     }
 
     private void printLastLines() throws IOException {
