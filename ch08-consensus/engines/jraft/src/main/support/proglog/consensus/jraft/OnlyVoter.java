@@ -6,10 +6,14 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.consensus.ClusterNode;
@@ -55,7 +59,7 @@ record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
         if (former.equals(self.raftAddress())) {
             return;
         }
-        if (!former.isEmpty() && isOnlyAt(former)) {
+        if (!former.isEmpty() && lastVoters(directory).equals(List.of(former))) {
             become();
             logger.info(
                     "{} has moved from {}, and is a voter at {} now",
@@ -70,16 +74,21 @@ record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
         }
     }
 
-    private boolean isOnlyAt(String former) {
+    // After retention or compaction, only the snapshot may have the last configuration. During a
+    // change, the former voters are listed, too.
+    private List<String> lastVoters(Path directory) throws IOException {
         List<RaftEntry> noted = log.configurations();
-        if (noted.isEmpty()) {
-            return false;
+        if (!noted.isEmpty()) {
+            ConfigurationEntry last = EntryCodec.configuration(noted.getLast());
+            return last.listPeers().stream().map(PeerId::toString).toList();
         }
-        ConfigurationEntry last = EntryCodec.configuration(noted.getLast());
-        return last.isStable()
-                && last.getConf().getPeers().stream()
-                        .map(PeerId::toString)
-                        .toList()
-                        .equals(List.of(former));
+        Optional<Path> snapshot = new NodeFiles(directory).lastSnapshot();
+        if (snapshot.isEmpty()) {
+            return List.of();
+        }
+        Path list = snapshot.get().resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);
+        SnapshotMeta meta = SnapshotCheck.meta(Files.readAllBytes(list));
+        return Stream.concat(meta.getPeersList().stream(), meta.getOldPeersList().stream())
+                .toList();
     }
 }
