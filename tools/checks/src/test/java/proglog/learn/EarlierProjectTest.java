@@ -13,22 +13,25 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// A project that commit cd478c48 made, with chapter 1 solved, gets today's stages.
+/// The projects that earlier versions made get today's stages. That of commit cd478c48 has chapter
+/// 1 solved. That of commit 909aef46 has every model answer.
 @Tag("seconds")
 final class EarlierProjectTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path ARCHIVE =
-            Path.of("src/test/resources/proglog/learn/project-cd478c48.zip");
+    private static final Path ARCHIVES = Path.of("src/test/resources/proglog/learn");
 
     @TempDir private Path reader;
 
-    @Test
-    void getsTheNewStagesAndKeepsEveryLine() throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(ARCHIVE)) {
+    @ParameterizedTest(name = "commit {0}")
+    @CsvSource({"cd478c48, next: stage 3a", "909aef46, not checked yet: Stage 10f"})
+    void getsTheNewStagesAndKeepsEveryLine(String commit, String next) throws IOException {
+        Path archive = ARCHIVES.resolve("project-" + commit + ".zip");
+        try (FileSystem zip = FileSystems.newFileSystem(archive)) {
             Folders.copy(zip.getPath("/"), reader);
         }
         Project project =
@@ -41,7 +44,7 @@ final class EarlierProjectTest {
         assertThat(project.files().texts()).containsAllEntriesOf(before.texts());
         assertThat(project.missingStages()).isEmpty();
         assertThat(newer).allSatisfy(stage -> assertThat(said).contains(stage.test()));
-        assertThat(said).contains("next: stage 3a");
+        assertThat(said).contains(next);
         assertThat(Files.readString(project.folder().resolve("pom.xml"))).contains("--add-opens");
         assertThat(learn("status")).containsPattern("ch01-http-log +\\[####");
         assertThat(learn("update")).contains("files that were missing: 0\n");
