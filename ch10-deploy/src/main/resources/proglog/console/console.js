@@ -323,7 +323,7 @@ function drawRing() {
       const line = svg('line', { class: 'wire', x2: x, y2: y, x1: x, y1: y });
       ring.prepend(line);
       const dot = svg('g', { class: 'dot' });
-      const label = svg('text', { x, y: node.name.length > 4 ? y + 36 : y + 5 });
+      const label = svg('text', node.name.length > 4 ? { x, y: y + 36 } : { class: 'inside', x, y: y + 5 });
       label.textContent = node.name;
       dot.append(svg('circle', { class: 'halo', cx: x, cy: y, r: 30 }), svg('circle', { class: 'core', cx: x, cy: y, r: 21 }), label);
       ring.append(dot);

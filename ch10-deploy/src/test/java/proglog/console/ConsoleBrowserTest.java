@@ -58,6 +58,12 @@ final class ConsoleBrowserTest {
         return browser.text("li[data-name=" + node.name() + "] .role");
     }
 
+    private static Object fill(String css) {
+        browser.await(css, () -> !browser.texts(css).isEmpty());
+        return browser.run(
+                "return getComputedStyle(document.querySelector('%s')).fill".formatted(css));
+    }
+
     private static void restart(ConsoleNode killed) throws IOException {
         ConsoleNode again = cluster.start(killed.name());
         browser.await(again.name() + " to be back", () -> role(again).equals("follower"));
@@ -76,6 +82,9 @@ final class ConsoleBrowserTest {
                 .containsOnlyOnce("leader")
                 .contains("follower", "follower");
         assertThat(role(leader)).isEqualTo("leader");
+        assertThat(fill(".dot[data-role=leader] text"))
+                .as("the leader's name stands below its dot, like the other names")
+                .isEqualTo(fill(".dot[data-role=follower] text"));
         assertThat(browser.text("#term"))
                 .isEqualTo(String.valueOf(leader.consensus().leadership().term()));
         browser.await("no lag", () -> browser.texts("#nodes .l").equals(List.of("0", "0", "0")));

@@ -42,7 +42,7 @@ final class ConsoleCluster implements AutoCloseable {
         for (int i = 0; i < 3; i++) {
             founders.add(
                     new ClusterNode(
-                            "n" + i, "127.0.0.1:" + FreePorts.any(), "127.0.0.1:84" + i + "0"));
+                            "node-" + i, "127.0.0.1:" + FreePorts.any(), "127.0.0.1:84" + i + "0"));
         }
         ConsoleCluster cluster =
                 new ConsoleCluster(
