@@ -79,6 +79,13 @@ final class ServeProcess implements AutoCloseable {
         process.destroy();
     }
 
+    /// Sends it the signal with this name, such as `STOP`.
+    void signal(String name) throws IOException, InterruptedException {
+        if (run("sh", "-c", "kill -" + name + " " + process.pid()) != 0) {
+            throw new AssertionError("it has ended; its output is: " + printed() + complained());
+        }
+    }
+
     /// Waits until it has ended.
     int exitCode() throws InterruptedException {
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

@@ -25,10 +25,17 @@ final class Reassignments {
 
     private final ReplicaContext node;
     private final NodeStatuses reports;
+    private final Duration departed;
     private final AtomicBoolean isBusy = new AtomicBoolean();
 
     Reassignments(ReplicaContext node) {
+        this(node, DEPARTED);
+    }
+
+    /// @param departed how long a node that is not a voter may be silent before it is replaced
+    Reassignments(ReplicaContext node, Duration departed) {
         this.node = node;
+        this.departed = departed;
         this.reports = node.reports();
     }
 
@@ -44,7 +51,7 @@ final class Reassignments {
 
     private LogState due(Placement placement, LogState log) {
         Predicate<String> hasDeparted =
-                name -> reports.node(name).isEmpty() && reports.isSilentFor(name, DEPARTED);
+                name -> reports.node(name).isEmpty() && reports.isSilentFor(name, departed);
         LogState vacated = placement.vacated(log, hasDeparted);
         return vacated.equals(log) || !reports.replicas(log).hasLeader()
                 ? placement.toppedUp(log)

@@ -1,0 +1,74 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.PeerNetwork;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+
+/// The node `b` leads a log, and is the only voter of the default log. The log's other replica is
+/// on the node `dead`, which never responds.
+final class ReassignmentsTest {
+
+    @AutoClose private static PeerNetwork network;
+
+    private ScriptedNode node;
+    private LogState log = LogState.getDefaultInstance();
+
+    @BeforeAll
+    static void listen(@TempDir Path certificates) throws IOException {
+        network = LoneReplica.network(certificates);
+    }
+
+    @BeforeEach
+    void create(@TempDir Path directory) {
+        node = new ScriptedNode(network, directory);
+        log = node.create(1, "b", "dead");
+        node.peerLeads(log, true);
+    }
+
+    private List<String> staying() {
+        return node.current(log).getCopiesList().stream()
+                .filter(copy -> !copy.getIsLeaving())
+                .map(CopyState::getNode)
+                .toList();
+    }
+
+    @Test
+    void vacatesANodeOnlyAfterItHasBeenSilentForTheWholeTime() {
+        Duration timer = Duration.ofMillis(300);
+        Reassignments reassignments = new Reassignments(node.context, timer);
+        long begun = System.nanoTime();
+
+        ScriptedNode.await(() -> {
+            reassignments.look(node.catalogue.state());
+            return !staying().contains("dead");
+        });
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(timer);
+        assertThat(staying()).containsExactly("b");
+    }
+
+    @Test
+    void keepsTheReplicaOfALogThatHasNoLeader() {
+        LogState led = node.create(2, "b", "dead");
+        node.peerLeads(led, true);
+        Reassignments reassignments = new Reassignments(node.context, Duration.ZERO);
+
+        ScriptedNode.await(() -> {
+            reassignments.look(node.catalogue.state());
+            return !node.current(led).equals(led);
+        });
+
+        assertThat(staying()).containsExactly("b", "dead");
+    }
+}
