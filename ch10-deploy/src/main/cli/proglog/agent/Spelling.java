@@ -30,6 +30,13 @@ public final class Spelling {
         return known.stream().filter(one -> isRelated(typed, one)).min(closest);
     }
 
+    /// The word in `known` that is nearest to `word`, if it differs in at most so many `letters`.
+    static Optional<String> within(int letters, String word, List<String> known) {
+        return known.stream()
+                .filter(one -> distance(word, one) <= letters)
+                .min(Comparator.comparingInt(one -> distance(word, one)));
+    }
+
     private static boolean isRelated(String typed, String known) {
         String letters = letters(known);
         if (typed.length() < 3 || letters.length() < 3) {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -89,9 +88,7 @@ public final class Configuration {
             if (variable.startsWith(PREFIX)
                     && !known.contains(variable)
                     && !variable.equals(CLUSTER_DIR)) {
-                known.stream()
-                        .filter(ours -> Spelling.distance(variable, ours) <= MAX_TYPO_LETTERS)
-                        .min(Comparator.comparingInt(ours -> Spelling.distance(variable, ours)))
+                Spelling.within(MAX_TYPO_LETTERS, variable, known)
                         .ifPresent(ours -> {
                             throw ConfigurationException.unknown(variable, "environment", ours);
                         });

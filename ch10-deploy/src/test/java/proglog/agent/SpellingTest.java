@@ -35,6 +35,12 @@ final class SpellingTest {
     }
 
     @Test
+    void prefersTheNearerOfTwoNearWords() {
+        assertThat(Spelling.within(2, "RAF_PORT", List.of("RPC_PORT", "RAFT_PORT")))
+                .contains("RAFT_PORT");
+    }
+
+    @Test
     void ignoresCase() {
         List<String> known = List.of("data-dir", "rpc-port", "raft-port");
 
