@@ -2,7 +2,7 @@
 // symptom: records are gone before their retention is over
 // in: Roller
 private boolean mayDelete(Segment oldest) throws IOException {
-    if (segments.bytes() > config.retainBytes()) {
+    if (segments.bytes() - oldest.readable() >= config.retainBytes()) {
         return true;
     }
     if (config.retainAge().equals(SegmentedLogConfig.FOREVER)) {

@@ -78,7 +78,7 @@ final class Roller {
         }
     }
 
-    /// Removes the oldest segments while the log is too large or they are too old.
+    /// Removes the oldest segments while they are too old, or the others reach the size limit.
     @Task("3.4")
     void forgetOld() {
         try {
@@ -125,7 +125,7 @@ final class Roller {
 
     @Task("3.4")
     private boolean mayDelete(Segment oldest) throws IOException {
-        if (segments.bytes() > config.retainBytes()) {
+        if (segments.bytes() - oldest.readable() >= config.retainBytes()) {
             return true;
         }
         if (config.retainAge().equals(SegmentedLogConfig.FOREVER)) {

@@ -30,6 +30,7 @@ import proglog.OffsetRange;
 /// the original batch is in the last segment.
 public final class SegmentedLog implements CommitLog {
 
+    private final Disk disk;
     private final Path directory;
     private final SegmentedLogConfig config;
     private final DirectoryLock lock;
@@ -51,6 +52,7 @@ public final class SegmentedLog implements CommitLog {
             DirectoryLock lock,
             LogLoader.Loaded loaded,
             StorageListener listener) {
+        this.disk = disk;
         this.directory = directory;
         this.config = config;
         this.lock = lock;
@@ -186,6 +188,29 @@ public final class SegmentedLog implements CommitLog {
     public void truncatePrefix(long offset) {
         change("truncation", () -> truncation.prefix(offset));
         state.change("truncation", segments::finishDeletions); // appends need not wait for it
+    }
+
+    /// What [#cutFirstSegment] would leave of the segment that has the record at `offset`.
+    public SegmentInfo tail(long offset) {
+        requireOpen();
+        return segments.read(offset, segment -> SegmentTail.of(segment, offset).info());
+    }
+
+    /// Replaces the first segment, which must be sealed, by a copy that begins with the frame of
+    /// the record at `offset`. Appends go on meanwhile, but nothing else may delete records or
+    /// close the log. If the disk has no room for the copy, it fails and changes nothing.
+    public void cutFirstSegment(long offset) {
+        state.change("truncation", segments::awaitDeletions);
+        SegmentTail tail = segments.read(offset, segment -> SegmentTail.of(segment, offset));
+        if (tail.whole() != segments.all().getFirst() || tail.whole() == segments.active()) {
+            throw new IllegalArgumentException(
+                    "offset %s is not in a sealed first segment".formatted(offset));
+        }
+        if (tail.first().firstOffset() > tail.whole().base()) {
+            Segment copy = tail.copy(disk);
+            commits.exclusively(() -> segments.replaceFirst(copy));
+            state.change("truncation", segments::awaitDeletions);
+        }
     }
 
     /// Deletes every record at `offset` or above, durably: the next append gets `offset`.

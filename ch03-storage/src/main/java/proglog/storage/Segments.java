@@ -104,6 +104,12 @@ final class Segments {
         list = Stream.concat(now.subList(0, now.size() - 1).stream(), Stream.of(segment)).toList();
     }
 
+    /// Replaces the first segment. [#finishDeletions] deletes the files of the old one.
+    void replaceFirst(Segment segment) {
+        removed.add(list.getFirst());
+        list = Stream.concat(Stream.of(segment), list.stream().skip(1)).toList();
+    }
+
     /// Takes the first segment off the list. [#finishDeletions] deletes its files.
     void removeFirst() {
         removed.add(list.getFirst());

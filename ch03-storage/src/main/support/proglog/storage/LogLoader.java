@@ -67,7 +67,10 @@ final class LogLoader {
             return;
         }
         for (SegmentFiles sealed : files.subList(0, files.size() - 1)) {
-            opened.add(openSealed(sealed));
+            opened.add(openSealed(disk, sealed));
+        }
+        if (opened.size() > 1 && SegmentTail.replaces(opened.get(0), opened.get(1))) {
+            opened.removeFirst().remove();
         }
         opened.add(openLast(files.getLast()));
         for (int i = 1; i < opened.size(); i++) {
@@ -75,7 +78,7 @@ final class LogLoader {
         }
     }
 
-    private Segment openSealed(SegmentFiles files) throws IOException {
+    static Segment openSealed(Disk disk, SegmentFiles files) throws IOException {
         Store store = Store.open(disk, files);
         try {
             Optional<IndexFooter> footer = IndexFooter.read(disk, files, store);

@@ -14,7 +14,7 @@ import proglog.Bytes;
 /// @param firstOffset the offset of the first record in a new log
 /// @param sync when appends are synced to the disk
 /// @param syncInterval how long an append may stay unsynced under [SyncPolicy#INTERVAL]
-/// @param retainBytes the oldest segments are deleted while the log has more bytes than this
+/// @param retainBytes the oldest segment is deleted if the others have at least so many bytes
 /// @param retainAge a segment is deleted when its last record is older than this
 public record SegmentedLogConfig(
         long maxStoreBytes,

@@ -29,6 +29,10 @@ final class RetentionTest {
     private static final SegmentedLogConfig CONFIG =
             SegmentedLogConfig.defaults().withSegments(1, 120);
 
+    // A roll has just begun an empty store of 32 bytes when it deletes old segments.
+    private static final long ONE_SEGMENT = 192 + 32;
+    private static final long TWO_SEGMENTS = 2 * 192 + 32;
+
     private static final String VALUE = "x".repeat(100);
 
     private final SettableClock clock = new SettableClock();
@@ -52,7 +56,8 @@ final class RetentionTest {
 
     @Test
     void deletesTheOldestSegmentsWhileTheLogIsTooLarge() {
-        try (SegmentedLog log = open(CONFIG.withRetention(3 * 192, SegmentedLogConfig.FOREVER))) {
+        try (SegmentedLog log =
+                open(CONFIG.withRetention(TWO_SEGMENTS, SegmentedLogConfig.FOREVER))) {
             append(log, 10);
 
             assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(7, 10));
@@ -136,7 +141,8 @@ final class RetentionTest {
 
     @Test
     void failsACursorWhoseNextRecordWasDeleted() throws Exception {
-        try (SegmentedLog log = open(CONFIG.withRetention(2 * 192, SegmentedLogConfig.FOREVER));
+        try (SegmentedLog log =
+                        open(CONFIG.withRetention(ONE_SEGMENT, SegmentedLogConfig.FOREVER));
                 LogCursor cursor = log.follow(0)) {
             append(log, 1);
             assertThat(cursor.next().offset()).isZero();
@@ -150,7 +156,7 @@ final class RetentionTest {
 
     @Test
     void retriesAFailedDeletion() throws IOException {
-        SegmentedLogConfig config = CONFIG.withRetention(2 * 192, SegmentedLogConfig.FOREVER);
+        SegmentedLogConfig config = CONFIG.withRetention(ONE_SEGMENT, SegmentedLogConfig.FOREVER);
         try (SegmentedLog log = open(config)) {
             append(log, 2);
             Path oldest = LogFixture.store(directory, 0);
