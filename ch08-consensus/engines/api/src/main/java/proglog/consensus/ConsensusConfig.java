@@ -17,7 +17,7 @@ import proglog.storage.StorageListener;
 /// @param snapshotBytes the most that the log grows between two snapshots. A follower that lags by
 ///   less gets the missing entries. A follower that lags by twice as much gets a snapshot with the
 ///   whole log
-/// @param retainBytes the oldest segments are deleted while the log is larger than this
+/// @param retainBytes the newest records of this size stay, and older segments are deleted
 /// @param retainAge segments are deleted when their last record is older than this; a century or
 ///   more means [SegmentedLogConfig#FOREVER]
 /// @param disk is notified of the log's syncs and segments; the engine atomix does not call it

@@ -32,8 +32,22 @@ final class ReservedSpace {
 
     /// Whether retention waits for Raft while the disk is full, or nearly.
     boolean isNeeded() {
-        return log.retention().backlog().exists()
-                && (log.retry().obstacle().isPresent() || directory.getUsableSpace() < SHORT_BYTES);
+        return log.retention().backlog().exists() && isShort();
+    }
+
+    /// Whether the disk is full, or nearly.
+    boolean isShort() {
+        return log.retry().obstacle().isPresent() || directory.getUsableSpace() < SHORT_BYTES;
+    }
+
+    /// Whether the disk can take a file of `bytes`. Frees the log's part if that makes it so.
+    boolean makeRoom(long bytes) {
+        long lacking = bytes + SNAPSHOT_BYTES - directory.getUsableSpace();
+        boolean fits = lacking <= Math.max(0, file.length() - SNAPSHOT_BYTES);
+        if (fits && lacking > 0) {
+            resize(SNAPSHOT_BYTES);
+        }
+        return fits;
     }
 
     /// Frees the log's part if it is needed, and takes all of the room again when it can be spared.

@@ -20,6 +20,7 @@ final class WriteRetry {
 
     private static final Logger logger = LoggerFactory.getLogger(WriteRetry.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final int TRIM_BYTES = 1 + Long.BYTES; // no other command has this size
 
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile Optional<String> obstacle = Optional.empty(); // by the thread of the change
@@ -32,7 +33,7 @@ final class WriteRetry {
     }
 
     /// Appends `entries` as [#run] does. Beyond the quota it waits as for a full disk, unless they
-    /// are those of an election, or `retention` is about to free room and may need them.
+    /// are those of an election or a trim, or `retention` is about to free room and may need them.
     void append(SegmentedLog log, List<RaftEntry> entries, Retention retention) {
         Batch batch = Batch.of(entries.stream().map(RaftEntry::value).toList());
         long bytes = batch.values().stream().mapToLong(Bytes::length).sum();
@@ -74,7 +75,9 @@ final class WriteRetry {
     }
 
     private static boolean isCommand(RaftEntry entry) {
-        return entry.header().kind() == EntryKind.DATA;
+        return entry.header().kind() == EntryKind.DATA
+                && (entry.header().records() > 0
+                        || entry.value().length() != EntryHeader.BYTES + TRIM_BYTES);
     }
 
     private boolean isStopped() {

@@ -187,7 +187,7 @@ final class EntrySearch {
     }
 
     // The lowest number from `from` on that is wanted; `to` if none below it is.
-    private static long lowest(long from, long to, LongPredicate wanted) {
+    static long lowest(long from, long to, LongPredicate wanted) {
         long low = from;
         long high = to;
         while (low < high) {

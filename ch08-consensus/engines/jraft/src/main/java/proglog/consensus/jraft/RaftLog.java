@@ -104,8 +104,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
             LogEnd tail = end;
             long bytes = 0;
             for (NewEntry added : entries) {
-                if (bytes + added.payload().remaining() > retention.settings().batchBytes()
-                        && !batch.isEmpty()) {
+                if (bytes + added.payload().remaining() > files.batchBytes() && !batch.isEmpty()) {
                     appendBatch(batch);
                     batch.clear();
                     bytes = 0;
@@ -163,7 +162,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     /// Replaces the segment size and the retention. It does not wait, and deletes nothing yet.
     void change(RaftLogSettings settings) {
-        files.resizeSegments(settings.segmentBytes());
+        files.change(settings);
         retention.change(settings);
     }
 

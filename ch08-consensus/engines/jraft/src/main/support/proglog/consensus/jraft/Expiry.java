@@ -8,13 +8,14 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
+import proglog.Deadline;
 import proglog.storage.AgeLimit;
 import proglog.storage.SegmentedLogConfig;
 
 /// Keeps the log within its size and its age, even if nothing is appended or the disk is full. One
 /// thread at a time checks; any thread may start and close it.
 ///
-/// Retention deletes whole segments, and only what a snapshot covers. Both come with the growth of
+/// Retention deletes sealed segments, and only what a snapshot covers. Both come with the growth of
 /// the log. Without it, this class brings them about, a step each time it looks:
 ///
 /// ```
@@ -46,6 +47,7 @@ final class Expiry {
     private RaftLogSettings settings; // at the last check
     private long frontEnd; // at the last check
     private boolean isFailing; // and that was logged
+    private Optional<Deadline> nextCut = Optional.empty(); // after a failure, which was logged
 
     /// What it asks of Raft. No method waits for another node.
     interface Steps {
@@ -146,10 +148,27 @@ final class Expiry {
             }
             isFailing = true;
         }
+        cut();
+    }
+
+    // An attempt may copy much before it fails, so the next one waits.
+    private void cut() {
+        try {
+            if (nextCut.map(Deadline::hasPassed).orElse(true)) {
+                log.retention().cut(room::makeRoom);
+                nextCut = Optional.empty();
+            }
+        } catch (CommitLogException failure) {
+            if (nextCut.isEmpty()) {
+                logger.warn("old records cannot be deleted, retrying: {}", failure.getMessage());
+            }
+            nextCut = Optional.of(Deadline.after(PERIOD.multipliedBy(RESTING_PERIODS)));
+        }
     }
 
     /// Returns the index up to which segments were left because Raft needs them, or 0.
     private long deleteOld() throws IOException {
+        log.retention().setDiskShort(room.isShort());
         log.expire();
         log.staged().discardIfObsolete();
         room.adjust();

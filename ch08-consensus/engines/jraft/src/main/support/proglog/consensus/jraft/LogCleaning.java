@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import proglog.CorruptLogException;
 import proglog.consensus.Consensus;
 import proglog.storage.SealedStore;
+import proglog.storage.SegmentInfo;
 
 /// Lets the owner of a Raft group compact and trim the log of this node's replica. The engine
 /// stores the compacted part, carries it in snapshots, and deletes the segments that it stands for;
@@ -64,6 +65,33 @@ public final class LogCleaning {
     public void trim(long offset) {
         log.front().trim(offset);
         expiry.startIfLimited();
+    }
+
+    /// Says whether the owner trims the log up to the [#expiredOffset]. If so, retention deletes no
+    /// record by itself, unless the disk is full.
+    public void awaitTrims(boolean awaits) {
+        log.retention().awaitTrims(awaits);
+    }
+
+    /// Whether retention now deletes only what is trimmed.
+    public boolean defersToTrims() {
+        return log.retention().defersToTrims();
+    }
+
+    /// The offset below which the records in this replica's segments were beyond a limit of
+    /// retention when it last checked, or 0. They may not be committed.
+    public long expiredOffset() {
+        return log.retention().expiredOffset();
+    }
+
+    /// Checks the limits of retention now.
+    public void checkRetention() {
+        log.expire();
+    }
+
+    /// The bytes of `segment` that count towards the size limit of retention.
+    public long countedBytes(SegmentInfo segment) {
+        return log.retention().counted(segment, log::header);
     }
 
     /// Begins a new segment, so that the entries so far can be deleted.

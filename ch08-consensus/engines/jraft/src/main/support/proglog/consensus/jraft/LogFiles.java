@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import proglog.LogUnavailableException;
 import proglog.storage.DurableFiles;
+import proglog.storage.SegmentInfo;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
 import proglog.storage.StorageListener;
@@ -34,15 +35,40 @@ final class LogFiles implements AutoCloseable {
     private final StorageListener listener;
     private final ReentrantLock replacing = new ReentrantLock();
     private volatile SegmentedLog log; // written under replacing
-    private volatile long segmentBytes; // written by resizeSegments
+    private volatile RaftLogSettings settings; // written under this
+    private volatile long batchBytes; // written under this
 
     private LogFiles(
-            Path directory, SegmentedLogConfig config, StorageListener listener, SegmentedLog log) {
+            Path directory,
+            SegmentedLogConfig config,
+            RaftLogSettings settings,
+            StorageListener listener) {
         this.directory = directory;
         this.config = config;
-        this.listener = listener;
-        this.log = log;
-        this.segmentBytes = config.maxStoreBytes();
+        this.settings = settings;
+        this.listener = new Resizing(listener);
+        this.log = openLog(current(directory), config, this.listener);
+        resizeSegments();
+    }
+
+    private final class Resizing implements StorageListener {
+
+        private final StorageListener next;
+
+        Resizing(StorageListener next) {
+            this.next = next;
+        }
+
+        @Override
+        public void synced(long bytes, long nanos) {
+            next.synced(bytes, nanos);
+        }
+
+        @Override
+        public void rolled(SegmentInfo full) {
+            resizeSegments();
+            next.rolled(full);
+        }
     }
 
     /// Opens the log in `directory`, or creates it. Finishes an interrupted replacement first.
@@ -61,8 +87,7 @@ final class LogFiles implements AutoCloseable {
                                         MAX_INDEX_BYTES))
                         .withMaxValueBytes(MAX_VALUE_BYTES)
                         .withFirstOffset(LogEnd.START.nextIndex());
-        return new LogFiles(
-                directory, config, listener, openLog(current(directory), config, listener));
+        return new LogFiles(directory, config, settings, listener);
     }
 
     private static SegmentedLog openLog(
@@ -101,9 +126,25 @@ final class LogFiles implements AutoCloseable {
 
     /// Sets the size of segments from the next append on, also for a log that replaces this one. It
     /// does not wait.
-    void resizeSegments(long bytes) {
-        segmentBytes = bytes;
-        log.resizeSegments(bytes);
+    synchronized void change(RaftLogSettings changed) {
+        settings = changed;
+        resizeSegments();
+    }
+
+    private synchronized void resizeSegments() {
+        SegmentedLog now = log;
+        try {
+            long bytes = now.segments().stream().mapToLong(SegmentInfo::bytes).sum();
+            now.resizeSegments(settings.segmentBytes(bytes));
+            batchBytes = settings.batchBytes(bytes);
+        } catch (LogUnavailableException _) {
+            // The log is closed. A log that replaces it is resized then.
+        }
+    }
+
+    /// How many bytes of entries are written at once.
+    long batchBytes() {
+        return batchBytes;
     }
 
     /// Reads from the log, and again if it was replaced meanwhile.
@@ -156,7 +197,7 @@ final class LogFiles implements AutoCloseable {
             DurableFiles.rename(current(directory), old(directory));
             DurableFiles.rename(staged(directory), current(directory));
             log = openLog(current(directory), config, listener);
-            log.resizeSegments(segmentBytes);
+            resizeSegments();
             DurableFiles.deleteDirectory(old(directory));
         } finally {
             replacing.unlock();

@@ -6,12 +6,12 @@ import proglog.storage.SegmentedLogConfig;
 
 /// The segment size and the retention of a [RaftLog]. Immutable.
 ///
-/// @param segmentBytes the size of its files
-/// @param retainBytes the oldest files are deleted while the log is larger than this
+/// @param segmentBytes the greatest size of its files
+/// @param retainBytes the newest records of this size stay: see [SizeLimit]
 /// @param retainAge files are deleted when their last record is older than this
 record RaftLogSettings(long segmentBytes, long retainBytes, Duration retainAge) {
 
-    /// Retention deletes whole segments, so the retained log has so many at least.
+    /// Retention deletes whole segments, so a log has so many at least, unless it is small.
     private static final int SEGMENTS = 8;
 
     private static final long MIN_SEGMENT_BYTES = 64 * 1024;
@@ -29,9 +29,16 @@ record RaftLogSettings(long segmentBytes, long retainBytes, Duration retainAge) 
         return retainBytes < Long.MAX_VALUE || retainAge.compareTo(SegmentedLogConfig.FOREVER) < 0;
     }
 
-    /// How many bytes of entries are written at once. They get into one segment, however full.
-    long batchBytes() {
-        return Math.clamp(retainBytes / SEGMENTS, MIB, MAX_BATCH_BYTES);
+    /// The size of the next segment of a log of `logBytes`. Segments grow with the log, so that a
+    /// limit that is set later finds old segments to delete, which needs no room on the disk.
+    long segmentBytes(long logBytes) {
+        return Math.min(segmentBytes, Math.max(MIB, logBytes / SEGMENTS));
+    }
+
+    /// How many bytes of entries are written at once to a log of `logBytes`. They get into one
+    /// segment, however full.
+    long batchBytes(long logBytes) {
+        return Math.clamp(Math.min(retainBytes, logBytes) / SEGMENTS, MIB, MAX_BATCH_BYTES);
     }
 
     /// By how many bytes the log grows between two snapshots, which is `most` at most.
@@ -42,7 +49,7 @@ record RaftLogSettings(long segmentBytes, long retainBytes, Duration retainAge) 
         return Math.min(most, Math.max(segmentBytes, retainBytes / 4));
     }
 
-    /// Whether a segment of `bytes` breaks the limit all by itself, as one of other settings may.
+    /// Whether a segment of `bytes` exceeds the limit all by itself, as one of other settings may.
     boolean isOversize(long bytes) {
         return bytes - MIB > retainBytes;
     }

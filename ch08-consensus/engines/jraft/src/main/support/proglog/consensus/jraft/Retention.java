@@ -2,12 +2,16 @@ package proglog.consensus.jraft;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
+import proglog.CorruptLogException;
+import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.storage.AgeLimit;
 import proglog.storage.RetentionClock;
@@ -19,6 +23,12 @@ import proglog.storage.StorageListener;
 /// Deletes the oldest segments if the log is too large, or if they are too old, compacted or
 /// trimmed, but no entry that Raft may still need. Thread-safe; one thread at a time deletes.
 ///
+/// The newest records that fit the [SizeLimit] stay. If a segment of earlier settings has both
+/// those and many older records, a copy of its end replaces it.
+///
+/// A log whose owner trims it ([#awaitTrims]) only reports the expired records, and deletes them
+/// when they are trimmed. On a full disk it does not wait, because the trim may find no room.
+///
 /// It listens to the log, because there may be something to delete when a new segment begins. It
 /// needs no lock that an append holds while it waits for room on the disk.
 final class Retention implements StorageListener {
@@ -27,12 +37,20 @@ final class Retention implements StorageListener {
 
     private final StorageListener listener;
     private final RecentReads reads = new RecentReads();
+    private final SizeLimit size = new SizeLimit();
     private final LogFront front;
     private final ReentrantLock deleting;
     private final AtomicLong released = new AtomicLong(1); // Raft needs the entries from here on
     private volatile RaftLogSettings settings; // written by change
     private volatile boolean due = true; // written by any thread
     private volatile Backlog backlog = Backlog.NONE; // written under deleting
+    private volatile long expiredOffset; // written under deleting
+    private volatile boolean awaitsTrims; // written by awaitTrims
+    private volatile boolean isDiskShort; // written by setDiskShort
+    private volatile Optional<Cut> cut = Optional.empty(); // written under deleting
+
+    /// The `tail` of the first segment of `log` is all that must stay of that segment.
+    private record Cut(SegmentedLog log, SegmentInfo tail) {}
 
     /// What retention would delete, if Raft did not need it.
     ///
@@ -97,6 +115,29 @@ final class Retention implements StorageListener {
         due = true;
     }
 
+    void awaitTrims(boolean awaits) {
+        awaitsTrims = awaits;
+    }
+
+    void setDiskShort(boolean isShort) {
+        isDiskShort = isShort;
+    }
+
+    /// Whether expired records stay until they are trimmed.
+    boolean defersToTrims() {
+        return awaitsTrims && !isDiskShort;
+    }
+
+    /// The offset below which the last call of [#deleteOld] found all records expired, or 0.
+    long expiredOffset() {
+        return isLimited() ? expiredOffset : 0;
+    }
+
+    /// The bytes of `segment` that count towards the size limit.
+    long counted(SegmentInfo segment, LongFunction<EntryHeader> headers) {
+        return size.counted(segment, headers);
+    }
+
     /// The entries that JRaft is reading.
     RecentReads reads() {
         return reads;
@@ -129,23 +170,26 @@ final class Retention implements StorageListener {
     private void delete(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
         List<SegmentInfo> segments = log.segments();
         long bytes = segments.stream().mapToLong(SegmentInfo::bytes).sum();
-        long expired =
-                Math.max(endOfExcess(segments, bytes), endOfOld(log, segments, headers, clock));
-        long end = Math.max(expired, endOfUnneeded(log, segments, headers));
+        cut = Optional.empty();
+        long end =
+                Math.max(
+                        endOfExpired(log, segments, headers, clock),
+                        endOfUnneeded(log, segments, headers));
         // One entry stays: it has the number of earlier records.
         long kept = Math.min(released.get(), segments.getLast().offsets().next()) - 1;
         long waiting = 0;
         for (SegmentInfo oldest : segments) {
             long next = oldest.offsets().next();
             // A snapshot can cover the active segment only after another entry.
-            if (next > end || (waiting != 0 && oldest.equals(segments.getLast()))) {
+            if ((next > end && !isWorthCutting(log, oldest, end))
+                    || (waiting != 0 && oldest.equals(segments.getLast()))) {
                 break;
-            } else if (next > Math.min(kept, reads.lowest())) {
+            } else if (waiting != 0 || next > Math.min(kept, reads.lowest())) {
                 waiting = next;
+            } else if (next > end) {
+                cut = Optional.of(new Cut(log, log.tail(end)));
             } else {
-                if (front.compacted().isPresent()) {
-                    front.deleteIfBefore(verifiedEnd(log, next));
-                }
+                deleteCompactedBefore(log, next);
                 log.truncatePrefix(next);
                 bytes -= oldest.bytes();
                 listener.dropped(oldest);
@@ -155,39 +199,105 @@ final class Retention implements StorageListener {
         backlog = new Backlog(waiting, Math.max(0, bytes - settings.retainBytes()), since);
     }
 
-    /// The index after the sealed segments that are compacted or trimmed; 0 if there are none.
+    private void deleteCompactedBefore(SegmentedLog log, long index) {
+        if (front.compacted().isPresent()) {
+            front.deleteIfBefore(verifiedEnd(log, index));
+        }
+    }
+
+    // Each copy frees a quarter of its segment at least, so that few copies follow each other.
+    private boolean isWorthCutting(SegmentedLog log, SegmentInfo segment, long index) {
+        return index > segment.offsets().first()
+                && settings.isOversize(segment.bytes())
+                && log.tail(index).bytes() <= segment.bytes() / 4 * 3;
+    }
+
+    /// Cuts the first segment if the last call of [#deleteOld] found that due, and the copy `fits`
+    /// on the disk. It takes a while, so no thread that appends calls it.
+    void cut(LongPredicate fits) {
+        deleting.lock();
+        try {
+            Optional<Cut> wanted = cut;
+            cut = Optional.empty();
+            if (wanted.isPresent() && wanted.get().log().isWritable()) { // else it was replaced
+                cut(wanted.get().log(), wanted.get().tail(), fits);
+            }
+        } finally {
+            deleting.unlock();
+        }
+    }
+
+    private void cut(SegmentedLog log, SegmentInfo tail, LongPredicate fits) {
+        if (!fits.test(tail.bytes())) {
+            throw new LogUnavailableException(
+                    ("they share a segment with %s bytes of records that stay, and the disk has no"
+                                    + " room to copy those: lower the limit further, or free space")
+                            .formatted(tail.bytes()));
+        }
+        deleteCompactedBefore(log, tail.offsets().first());
+        log.cutFirstSegment(tail.offsets().first());
+    }
+
+    /// The index after the entries that are beyond a limit and may be deleted now; 0 if there are
+    /// none.
+    private long endOfExpired(
+            SegmentedLog log,
+            List<SegmentInfo> segments,
+            LongFunction<EntryHeader> headers,
+            RetentionClock clock) {
+        long end =
+                Math.max(
+                        size.endOfExcess(log, segments, headers, settings),
+                        endOfOld(log, segments, headers, clock));
+        if (!awaitsTrims || end <= segments.getFirst().offsets().first()) {
+            expiredOffset = 0;
+            return end;
+        }
+        long offset = headerEnd(headers, end);
+        // Below the end of the compacted part, the segments do not show how much is left.
+        boolean hasRecords = offset > front.end();
+        if (!hasRecords || offset != expiredOffset) {
+            expiredOffset = hasRecords ? verifiedEnd(log, end) : 0;
+        }
+        return hasRecords && defersToTrims() ? 0 : end;
+    }
+
+    /// The index after the entries that are compacted or trimmed; 0 if there are none. It is the
+    /// end of a sealed segment, or lies in one that [RaftLogSettings#isOversize].
     private long endOfUnneeded(
             SegmentedLog log, List<SegmentInfo> segments, LongFunction<EntryHeader> headers) {
         long offset = front.end();
         long end = 0;
         for (int i = 0; offset > 0 && i < segments.size() - 1; i++) {
-            long next = segments.get(i).offsets().next();
-            if (headers.apply(next - 1).nextOffset() > offset) {
+            OffsetRange entries = segments.get(i).offsets();
+            if (headerEnd(headers, entries.next()) > offset) {
+                if (settings.isOversize(segments.get(i).bytes())) {
+                    long needed =
+                            EntrySearch.lowest(
+                                    entries.first(),
+                                    entries.next(),
+                                    index -> headers.apply(index).nextOffset() > offset);
+                    end = needed > entries.first() ? needed : end;
+                }
                 break;
             }
-            end = next;
+            end = entries.next();
         }
         return end != 0 && verifiedEnd(log, end) <= offset ? end : 0;
     }
 
-    // The number of records before the entry at `index`. The checksum of a header alone is not
-    // verified.
-    private static long verifiedEnd(SegmentedLog log, long index) {
-        return EntryHeader.decode(index - 1, log.read(index - 1).value()).nextOffset();
+    // The number of records before the entry at `index`. A corrupt entry stops no deletion.
+    private static long headerEnd(LongFunction<EntryHeader> headers, long index) {
+        try {
+            return headers.apply(index - 1).nextOffset();
+        } catch (CorruptLogException _) {
+            return headers.apply(index).firstOffset();
+        }
     }
 
-    /// The index after the segments that make a log of `bytes` too large; 0 if there are none.
-    private long endOfExcess(List<SegmentInfo> segments, long bytes) {
-        if (settings.isOversize(segments.getLast().bytes())) {
-            return segments.getLast().offsets().next();
-        }
-        long end = 0;
-        long left = bytes;
-        for (int i = 0; i < segments.size() - 1 && left > settings.retainBytes(); i++) {
-            end = segments.get(i).offsets().next();
-            left -= segments.get(i).bytes();
-        }
-        return end;
+    // The checksum of a header alone is not verified.
+    private static long verifiedEnd(SegmentedLog log, long index) {
+        return headerEnd(one -> EntryHeader.decode(one, log.read(one).value()), index);
     }
 
     /// The index after the segments that are too old; 0 if there are none.
@@ -202,7 +312,7 @@ final class Retention implements StorageListener {
         }
         for (SegmentInfo segment : segments) {
             long last = segment.offsets().next() - 1;
-            if (segment.equals(segments.getLast()) && !hasRecords(segment.offsets(), headers)) {
+            if (segment.equals(segments.getLast()) && SizeLimit.records(segment, headers) == 0) {
                 break;
             }
             EntryHeader header = headers.apply(last);
@@ -222,7 +332,7 @@ final class Retention implements StorageListener {
         SegmentInfo last = log.segments().getLast();
         OffsetRange active = last.offsets();
         if (front.end() > 0
-                && hasRecords(active, headers)
+                && SizeLimit.records(last, headers) > 0
                 && (front.trimmed() > headers.apply(active.first()).firstOffset()
                         || front.end() >= headers.apply(active.next() - 1).nextOffset())) {
             return true;
@@ -230,17 +340,11 @@ final class Retention implements StorageListener {
         // An entry without records has the time of an earlier one, or none: then the segment ends
         // too early, which does no harm.
         return settings.isOversize(last.bytes())
-                || (hasRecords(active, headers)
+                || (SizeLimit.records(last, headers) > 0
                         && clock.isOlder(
                                 time(headers.apply(active.first())),
                                 AgeLimit.mostOfOneSegment(settings.retainAge()),
                                 () -> log.writtenBy(active.first())));
-    }
-
-    private static boolean hasRecords(OffsetRange entries, LongFunction<EntryHeader> headers) {
-        return !entries.isEmpty()
-                && headers.apply(entries.next() - 1).nextOffset()
-                        > headers.apply(entries.first()).firstOffset();
     }
 
     private static Instant time(EntryHeader header) {

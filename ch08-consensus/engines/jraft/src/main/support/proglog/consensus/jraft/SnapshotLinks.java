@@ -1,5 +1,6 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
@@ -85,6 +86,7 @@ final class SnapshotLinks {
                         && transfers.stream()
                                 .noneMatch(one -> one.advances() && one.isOf(folder))) {
                     unlink(folder, index);
+                    linkTail(folder, index);
                 }
             } catch (NoSuchFileException _) {
                 // a new snapshot has replaced it
@@ -115,6 +117,33 @@ final class SnapshotLinks {
             removeMissing(folder, table);
             var _ = table.saveToFile(list);
         }
+    }
+
+    // Retention has cut the log's first segment, which now begins at `index`. The copy replaces the
+    // whole segment here, too. What is left after a crash is a log, and the next call goes on.
+    private void linkTail(Path folder, long index) throws IOException {
+        Path log = LogFiles.current(snapshots.resolveSibling(""));
+        List<StoreName> linked = StoreName.in(folder);
+        if (linked.isEmpty() || linked.getFirst().base() == index) {
+            return;
+        }
+        List<StoreName> stores = StoreName.in(log);
+        if (stores.size() < 2
+                || stores.getFirst().base() != index
+                || !linked.contains(stores.get(1))
+                || !Files.isSameFile(
+                        folder.resolve(stores.get(1).name()), log.resolve(stores.get(1).name()))) {
+            return; // the snapshot has the segments of another node
+        }
+        unlink(folder, stores.get(1).base());
+        String tail = stores.getFirst().name();
+        LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+        String list = folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();
+        if (Files.exists(Path.of(list)) && table.loadFromFile(list)) {
+            table.addFile(tail, LocalFileMeta.getDefaultInstance());
+            var _ = table.saveToFile(list);
+        }
+        Files.createLink(folder.resolve(tail), log.resolve(tail)); // a missing index is rebuilt
     }
 
     private static void removeMissing(Path folder, LocalSnapshotMetaTable table) {

@@ -69,7 +69,7 @@ final class BoundedDiskTest {
         append(40);
 
         Background.until(() -> storedBytes("a") < MIB + MIB / 4);
-        assertThat(storedBytes("a")).isGreaterThan(MIB / 2);
+        assertThat(storedBytes("a")).isGreaterThanOrEqualTo(MIB);
         TestNode b = cluster.start("b");
         cluster.addVoter(b.node());
         assertThat(cluster.agreeOn("text 39")).hasSize(40);
@@ -85,7 +85,7 @@ final class BoundedDiskTest {
         retainBytes.set(MIB);
         cluster.restart("a");
 
-        Background.until(() -> storedBytes("a") < MIB);
+        awaitLimit("a");
         assertThat(cluster.restart("a").machine().applied()).hasSize(40);
     }
 
@@ -99,7 +99,7 @@ final class BoundedDiskTest {
 
         JRaftGroups.changeRetention(running, unlimited.withRetention(MIB, unlimited.retainAge()));
 
-        Background.until(() -> storedBytes("a") < MIB);
+        awaitLimit("a");
         append(20);
         Background.until(() -> storedBytes("a") < MIB + MIB / 4);
         CommandLog log = running.commands().orElseThrow();
@@ -108,7 +108,7 @@ final class BoundedDiskTest {
         JRaftGroups.changeRetention(running, unlimited);
 
         append(30);
-        assertThat(log.segments().getLast().bytes()).isGreaterThan(2 * MIB);
+        assertThat(log.segments()).anyMatch(one -> one.bytes() > MIB);
         assertThat(running.leadership().term()).isEqualTo(term);
     }
 
@@ -128,7 +128,7 @@ final class BoundedDiskTest {
         retainBytes.set(MIB);
         names.forEach(cluster::start);
 
-        Background.until(() -> names.stream().allMatch(name -> storedBytes(name) < MIB));
+        names.forEach(this::awaitLimit);
         append(20);
         assertThat(cluster.agreeOn("text 69")).hasSize(70);
     }
@@ -149,6 +149,12 @@ final class BoundedDiskTest {
         Background.until(() -> storedBytes("a") < 2 * MIB && storedBytes("b") < 2 * MIB);
         Files.delete(cluster.directory("c").resolve("filling"));
         assertThat(cluster.agreeOn("text 99")).hasSize(100);
+    }
+
+    // A segment that was written without a limit has a good mebibyte.
+    private void awaitLimit(String name) {
+        Background.until(() -> storedBytes(name) < 2 * MIB + MIB / 4);
+        assertThat(storedBytes(name)).isGreaterThanOrEqualTo(MIB);
     }
 
     private void append(int count) {

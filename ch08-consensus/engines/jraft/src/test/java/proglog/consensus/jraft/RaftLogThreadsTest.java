@@ -67,9 +67,9 @@ final class RaftLogThreadsTest {
             List<Long> stored = new ArrayList<>();
             log.onStored(stored::add);
 
-            log.append(List.of(sixteenMiB(1), sixteenMiB(2), sixteenMiB(3), Logs.noOp(4, 1)));
+            log.append(List.of(Logs.noOp(1, 1), Logs.noOp(2, 1), sixteenMiB(3), sixteenMiB(4)));
 
-            assertThat(stored).containsExactly(2L, 3L, 5L);
+            assertThat(stored).containsExactly(3L, 4L, 5L);
             assertThat(log.entry(3).payload().length()).isEqualTo(16 * 1024 * 1024 + 1);
         }
     }

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.OffsetOutOfRangeException;
 import proglog.storage.SegmentInfo;
 import proglog.storage.SegmentedLog;
+import proglog.storage.SegmentedLogConfig;
 import proglog.storage.StorageListener;
 
 /// Old entries are deleted, but never one that Raft may need.
@@ -52,11 +56,13 @@ final class RetentionTest {
                 log.releasePrefix(log.nextIndex());
             }
             List<SegmentInfo> segments = log.read(SegmentedLog::segments);
-            assertThat(segments).hasSizeLessThanOrEqualTo(5_000 / 2_000 + 2);
-            assertThat(segments.stream().mapToLong(SegmentInfo::bytes).sum())
-                    .as("no more goes than must")
-                    .isGreaterThan(5_000 - 2_500);
             long first = log.firstIndex();
+            assertThat((log.nextIndex() - first) * SizeLimit.MIN_BATCH_BYTES)
+                    .isGreaterThanOrEqualTo(5_000);
+            assertThat(
+                            (log.nextIndex() - segments.get(1).offsets().first())
+                                    * SizeLimit.MIN_BATCH_BYTES)
+                    .isLessThan(5_000);
             assertThat(log.read(first).firstOffset()).isEqualTo(first - 1);
             assertThatThrownBy(() -> log.read(first - 1))
                     .isInstanceOf(OffsetOutOfRangeException.class);
@@ -69,7 +75,7 @@ final class RetentionTest {
 
     @Test
     void deletesReleasedEntriesWhenTheLogGrowsLater() {
-        try (RaftLog log = Logs.open(directory, new RaftLogSettings(2_000, 15_000, EVER))) {
+        try (RaftLog log = Logs.open(directory, new RaftLogSettings(2_000, 10_000, EVER))) {
             appendFives(log, 10);
             log.releasePrefix(51);
             assertThat(log.firstIndex()).isEqualTo(1);
@@ -78,6 +84,107 @@ final class RetentionTest {
 
             assertThat(log.firstIndex()).isBetween(2L, 50L);
         }
+    }
+
+    @Test
+    void keepsTheNewestRecordsThatFitWhateverTheLimitsAndSizesWere() {
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        List<Integer> sizes = new ArrayList<>();
+        try (RaftLog log = Logs.open(directory)) {
+            for (int round = 0; round < 12; round++) {
+                log.change(new RaftLogSettings(1 + random.nextInt(20_000), Long.MAX_VALUE, EVER));
+                for (int i = 0; i < 10; i++) {
+                    sizes.add(100 + random.nextInt(i == 9 ? 30_000 : 1_000));
+                    log.append(List.of(Logs.data(log.nextIndex(), 1, 1, 1, sizes.getLast())));
+                }
+                long first = log.firstIndex();
+                long limit = 1L + random.nextInt(30_000);
+                log.change(new RaftLogSettings(2_000, limit, EVER));
+                expire(log);
+
+                List<Integer> left = sizes.subList((int) log.firstIndex() - 1, sizes.size());
+                if (log.firstIndex() > first) {
+                    assertThat(left.stream().mapToLong(size -> size).sum())
+                            .as("seed %s", seed)
+                            .isGreaterThanOrEqualTo(limit);
+                }
+            }
+            assertThat(log.firstIndex()).as("seed %s", seed).isGreaterThan(1);
+        }
+    }
+
+    @Test
+    void entriesWithoutRecordsPushNoRecordOut() {
+        try (RaftLog log = Logs.open(directory, new RaftLogSettings(2_000, 5_000, EVER))) {
+            Logs.append(log, 1, 5);
+            for (int i = 0; i < 20; i++) {
+                log.append(List.of(Logs.data(log.nextIndex(), 1, 0, 0, 1_000)));
+            }
+            expire(log);
+
+            assertThat(log.firstIndex()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void cutsAHugeSegmentOfEarlierSettingsAndItsLinkInASnapshot() throws IOException {
+        writeHugeSegment();
+        Path snapshot = Files.createDirectories(directory.resolve("snapshots/snapshot_41"));
+        try (RaftLog log = Logs.open(directory, new RaftLogSettings(100_000, 950_000, EVER))) {
+            log.rollIfOverdue();
+            log.append(List.of(Logs.noOp(41, 1)));
+            var _ = log.files().linkTo(snapshot, 42);
+            log.releasePrefix(42);
+            assertThatThrownBy(() -> log.retention().cut(_ -> false))
+                    .hasMessageContaining("no room to copy");
+            assertThat(log.firstIndex()).isEqualTo(1);
+
+            expire(log);
+            new SnapshotLinks(directory.resolve("snapshots"), _ -> {}).unlinkBefore(31);
+
+            assertThat(log.firstIndex()).isEqualTo(31);
+            assertThat(log.read(31).firstOffset()).isEqualTo(30);
+            assertThat(StoreName.in(snapshot)).map(StoreName::base).containsExactly(31L, 41L);
+        }
+    }
+
+    private void writeHugeSegment() {
+        SegmentedLogConfig config = SegmentedLogConfig.defaults().withFirstOffset(1);
+        try (SegmentedLog files = SegmentedLog.open(LogFiles.current(directory), config)) {
+            LogEnd end = LogEnd.START;
+            for (int index = 1; index <= 40; index++) {
+                RaftEntry entry = end.next(Logs.data(index, 1, 1, 1, 100_000), Logs::measure);
+                files.append(entry.value());
+                end = LogEnd.after(entry);
+            }
+        }
+    }
+
+    @Test
+    void waitsForTheTrimOfItsOwnerUnlessTheDiskIsFull() {
+        try (RaftLog log = Logs.open(directory, new RaftLogSettings(2_000, 2_000, EVER))) {
+            log.retention().awaitTrims(true);
+            appendFives(log, 20);
+            expire(log);
+            long expired = log.retention().expiredOffset();
+            assertThat(expired).isPositive();
+            assertThat(log.firstIndex()).isEqualTo(1);
+
+            log.front().trim(expired);
+            appendFives(log, 20);
+            expire(log);
+            assertThat(log.firstIndex()).isEqualTo(expired + 1);
+
+            log.retention().setDiskShort(true);
+            expire(log);
+            assertThat(log.firstIndex()).isGreaterThan(100);
+        }
+    }
+
+    private static void expire(RaftLog log) {
+        log.releasePrefix(log.nextIndex());
+        log.retention().cut(_ -> true);
     }
 
     private static void appendFives(RaftLog log, int times) {

@@ -83,6 +83,18 @@ final class WriteRetryTest {
     }
 
     @Test
+    void aTrimDoesNotWaitBeyondTheQuota() {
+        try (RaftLog log = Logs.open(directory)) {
+            log.retry().limitBy(_ -> Optional.of("the disk is full"));
+            log.retry().stop(); // so that a wait would fail
+
+            log.append(List.of(Logs.data(1, 1, 0, 0, 9)));
+
+            assertThat(log.nextIndex()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void retriesEndWhenTheNodeStops() throws Exception {
         try (RaftLog log = Logs.open(directory)) {
             block(log);
