@@ -16,7 +16,7 @@ final class TopicOptions {
     @Option(
             names = "--retain-bytes",
             paramLabel = "<bytes>",
-            description = "Delete the oldest records above this size, such as 10GiB; 0: never.")
+            description = "Keep the newest records of this size, such as 10GiB; 0: all.")
     private Optional<String> bytes = Optional.empty();
 
     @Option(

@@ -117,7 +117,7 @@ public enum Setting {
     RETAIN_BYTES(
             SettingType.BYTES,
             "0",
-            "delete the oldest records above this total size; 0 means no limit"),
+            "keep the newest records of this total size, and delete older ones; 0 means no limit"),
     RETAIN_AGE(
             SettingType.TIME, "0s", "delete records that are older than this; 0s means no limit"),
     MAX_LOG_COPIES(

@@ -31,6 +31,7 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.OffsetRange;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.Retention;
@@ -83,6 +84,8 @@ final class FullDiskTest {
             fill(client, "views");
             client.logs().configure("views", Retention.newBuilder().setBytes(MIB).build());
             awaitAppends(client);
+            OffsetRange left = client.log("views").offsets();
+            assertThat((left.next() - left.first()) * 500_000).isGreaterThanOrEqualTo(MIB);
         }
     }
 

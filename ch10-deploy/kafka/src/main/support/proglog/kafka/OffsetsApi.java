@@ -31,7 +31,7 @@ record OffsetsApi(Topics topics) {
     private static final short HAS_EPOCH_FROM = 4;
 
     static OffsetRange confirmed(Partition partition) {
-        return Partition.confirmedOffsets(partition.log(), Deadline.after(Limits.PATIENCE));
+        return partition.confirmedOffsets(Deadline.after(Limits.PATIENCE));
     }
 
     /// Rejects a client whose leader epoch is from before the last recovery of `partition`. It then

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,8 +69,12 @@ final class Cleaner {
     private final Lock stepping = new ReentrantLock();
 
     private volatile boolean isClosed; // only ever becomes true
+    private volatile Expired expired; // written under stepping
     private long plannedEnd; // of the dirty records after step 1, or 0; guarded by stepping
     private Dirty dirty = new Dirty(-1, 0, Instant.EPOCH, 0, System.nanoTime()); // the same
+
+    /// By `policy`, retention keeps no record of the compacted part below `offset`.
+    private record Expired(CleanupPolicy policy, long offset) {}
 
     /// The first dirty record and its entry. The records below `seenEnd` existed at `seenNanos`.
     ///
@@ -93,6 +98,7 @@ final class Cleaner {
         this.clock = clock;
         this.retentionClock = new RetentionClock(clock, state.lastAppend());
         this.slots = slots;
+        this.expired = new Expired(state.policy(), 0);
         try (var leftovers = Files.newDirectoryStream(directory, SCRATCH + "*")) {
             for (Path leftover : leftovers) {
                 DurableFiles.deleteDirectory(leftover);
@@ -142,7 +148,9 @@ final class Cleaner {
             throws IOException {
         OffsetRange visible = state.records().offsets();
         long cleanEnd = part.map(one -> one.offsets().next()).orElse(0L);
-        long first = Math.max(visible.first(), part.isPresent() ? retained(policy, part.get()) : 0);
+        long retained = part.isPresent() ? retained(policy, part.get()) : 0;
+        expired = new Expired(policy, retained);
+        long first = Math.max(visible.first(), engine.defersToTrims() ? 0 : retained);
         long firstDirty = Math.max(first, cleanEnd);
         if (policy.compacts() && firstDirty < visible.next()) {
             if (plannedEnd <= firstDirty) {
@@ -160,17 +168,17 @@ final class Cleaner {
         OffsetRange left = new OffsetRange(Math.min(first, cleanEnd), cleanEnd);
         long slack = policy.tombstoneRetention().toMillis() / SLACK;
         return part.filter(one ->
-                        isWorthCutting(one, left.first())
+                        isWorthCutting(one, left.first(), retained)
                                 || one.tombstoneMillis() < expiredMillis(policy) - slack)
                         .isPresent()
                 && clean(policy, part, left, pace);
     }
 
     // Readers see no trimmed record even before the cut.
-    private boolean isWorthCutting(CompactedPart part, long first) {
+    private boolean isWorthCutting(CompactedPart part, long first, long retained) {
         long size = part.store().size();
         return first > part.offsets().first()
-                && (first > state.trimmed()
+                && (retained > part.offsets().first()
                         || size < SMALL_BYTES
                         || part.bytesBefore(first) >= size / SLACK);
     }
@@ -191,7 +199,10 @@ final class Cleaner {
         }
         long excess =
                 part.store().size()
-                        + bytes(log.indexOf(part.offsets().next()), log.nextIndex())
+                        + bytes(
+                                log.indexOf(part.offsets().next()),
+                                log.nextIndex(),
+                                engine::countedBytes)
                         - policy.retainBytes();
         return excess > policy.retainBytes() / SLACK
                 ? Math.max(first, part.offsetAfter(excess))
@@ -246,15 +257,21 @@ final class Cleaner {
                 dirty.watched().compareTo(policy.minLag()) >= 0 ? dirty.seenEnd() : 0);
     }
 
-    // An estimate for the entries from the index `from` up to `to`.
     private long bytes(long from, long to) {
+        return bytes(from, to, SegmentInfo::bytes);
+    }
+
+    // An estimate for the entries from the index `from` up to `to`.
+    private long bytes(long from, long to, ToLongFunction<SegmentInfo> size) {
         double sum = 0;
         for (SegmentInfo segment : log.segments()) {
             OffsetRange held = segment.offsets();
             long shared = Math.min(to, held.next()) - Math.max(from, held.first());
             sum +=
                     shared > 0
-                            ? (double) segment.bytes() * shared / (held.next() - held.first())
+                            ? (double) size.applyAsLong(segment)
+                                    * shared
+                                    / (held.next() - held.first())
                             : 0;
         }
         return (long) sum;
@@ -289,6 +306,12 @@ final class Cleaner {
         } finally {
             DurableFiles.deleteDirectory(scratch);
         }
+    }
+
+    /// The offset below which the last step found the compacted part beyond a limit of retention.
+    long expiredOffset() {
+        Expired last = expired;
+        return last.policy().equals(state.policy()) ? last.offset() : 0;
     }
 
     /// The size of the temporary files of the step that is running.

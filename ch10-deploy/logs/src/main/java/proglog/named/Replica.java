@@ -31,6 +31,7 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.storage.SealedStore;
 import proglog.storage.SegmentInfo;
+import proglog.storage.SegmentedLogConfig;
 
 /// A replica that takes part in its Raft group, with what it serves to clients. Thread-safe.
 final class Replica implements AutoCloseable {
@@ -87,7 +88,10 @@ final class Replica implements AutoCloseable {
     static Replica open(ReplicaContext node, LogState state, CopyState copy) throws IOException {
         Parts parts = new Parts();
         try {
-            ConsensusConfig config = node.config(state, copy);
+            // Retention begins below, when the engine knows whether it must wait for trims.
+            ConsensusConfig config =
+                    node.config(state, copy)
+                            .withRetention(Long.MAX_VALUE, SegmentedLogConfig.FOREVER);
             PeerNetwork group =
                     parts.add(node.network().group(Assignments.group(state)), PeerNetwork::close);
             ReplicaState partition = new ReplicaState(state, node.admission());
@@ -129,6 +133,8 @@ final class Replica implements AutoCloseable {
                                             Superseded.SLOTS),
                                     Cleaner::close),
                             parts);
+            opened.awaitTrims();
+            JRaftGroups.changeRetention(opened.raft, node.config(state));
             for (Values values : Values.values()) {
                 opened.serve(
                         values,
@@ -177,14 +183,17 @@ final class Replica implements AutoCloseable {
                 && failure().isEmpty();
     }
 
-    /// Applies the settings of `now`, which it [#matches]. A leader also proposes the entry that a
-    /// replica of a quiet log needs to free its disk. For the reconciler's thread.
+    /// Applies the settings of `now`, which it [#matches]. A leader also trims what has expired,
+    /// and proposes the entry that a replica of a quiet log needs to free its disk. For the
+    /// reconciler's thread.
     void configure(LogState now) {
         if (now.getRevision() != configured.getRevision()) {
             state.configure(node.policy(now));
             JRaftGroups.changeRetention(raft, node.config(now));
             configured = now;
         }
+        awaitTrims();
+        partition.start().advance(cleaner::expiredOffset);
         if (raft.leadership().isSelf()
                 && nextEntry.hasPassed()
                 && now.getCopiesList().stream()
@@ -196,6 +205,19 @@ final class Replica implements AutoCloseable {
             nextEntry = Deadline.after(Duration.ofSeconds(1));
             Thread.ofVirtual().name("log-entry").start(state.cleaning()::proposeEntry);
         }
+    }
+
+    // A leader of an earlier version trims nothing that expires.
+    private void awaitTrims() {
+        int leadersFormat =
+                raft.leadership()
+                        .leader()
+                        .flatMap(leader -> node.reports().format(leader.name()))
+                        .orElse(LogFormat.OWN);
+        state.cleaning()
+                .awaitTrims(
+                        leadersFormat >= LogFormat.RETENTION_TRIMS
+                                && partition.start().isReplicated());
     }
 
     /// Whether the other replicas may soon remove tombstones that this one has never had. A

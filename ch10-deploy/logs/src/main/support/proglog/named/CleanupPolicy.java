@@ -44,6 +44,11 @@ record CleanupPolicy(
                 compacts ? Math.min(segmentBytes, chosenBytes) : segmentBytes);
     }
 
+    /// Whether retention deletes records by size or age.
+    boolean isLimited() {
+        return retainBytes < Long.MAX_VALUE || !retainAge.equals(SegmentedLogConfig.FOREVER);
+    }
+
     /// Whether a cleaning is due. `dirtyBytes` is the size of the dirty records that are older than
     /// the minimum lag, and `age` is the age of the first dirty record.
     boolean isDue(long cleanBytes, long dirtyBytes, Duration age) {

@@ -14,8 +14,11 @@ final class LogFormat {
     /// A log has settings, and may be compacted or trimmed.
     static final int SETTINGS = 2;
 
+    /// A leader trims the records that have expired. Nodes of the format before read those trims.
+    static final int RETENTION_TRIMS = 3;
+
     /// The newest format that this node reads.
-    static final int OWN = BatchView.readsPacked() ? SETTINGS : 0;
+    static final int OWN = BatchView.readsPacked() ? RETENTION_TRIMS : 0;
 
     private LogFormat() {}
 

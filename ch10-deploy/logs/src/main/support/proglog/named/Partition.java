@@ -3,7 +3,6 @@ package proglog.named;
 import proglog.consensus.ConsensusStats.Role;
 import java.util.function.BooleanSupplier;
 import java.time.Duration;
-import com.google.common.primitives.Longs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +31,7 @@ public final class Partition {
 
     private final Supplier<TopicSettings> settings;
     private final IntPredicate allReadFormat;
+    private final StartOffset start;
     private final Traffic traffic;
     private final CommitLog metered;
     private long takeoverTerm = -1; // guarded by this, as the next
@@ -79,6 +79,7 @@ public final class Partition {
         this.traffic = new Traffic(telemetry.meter());
         this.metered = MeteredLog.over(log, telemetry, traffic);
         this.state = state;
+        this.start = new StartOffset(state, () -> allReadFormat.test(LogFormat.SETTINGS));
     }
 
     /// Its records. Their values are envelopes.
@@ -133,7 +134,7 @@ public final class Partition {
                     "the log keeps the latest record of each key: set cleanup.policy=compact,delete"
                             + " to trim it");
         }
-        if (state.trimmed() == 0 && !allReadFormat.test(LogFormat.SETTINGS)) {
+        if (!start.isReplicated()) {
             throw new IllegalArgumentException(
                     "a node is of an earlier version, or has not been seen: upgrade and start all"
                             + " nodes to trim a log");
@@ -144,16 +145,17 @@ public final class Partition {
         if (first < 0 || first > held.next()) {
             throw new OffsetOutOfRangeException(first, held);
         }
-        if (first > state.trimmed()) { // it bypasses the admission, so that it frees a full disk
-            var _ =
-                    deadline.await(
-                            state.engine()
-                                    .propose(
-                                            term,
-                                            CommandKind.command(
-                                                    CommandKind.TRIM, Longs.toByteArray(first))));
-        }
+        start.raise(term, first, deadline);
         return log.offsets();
+    }
+
+    StartOffset start() {
+        return start;
+    }
+
+    /// Its offsets, if this node leads. No later leader has a lower first or next offset.
+    public OffsetRange confirmedOffsets(Deadline deadline) {
+        return start.confirm(confirmedOffsets(log, deadline), deadline);
     }
 
     /// The offsets of `log`, with every record that was acknowledged before this call. A replica's

@@ -220,6 +220,49 @@ final class CleanerTest {
     }
 
     @Test
+    void aLeaderTrimsWhatExpiresInTheSegmentsAndInTheCompactedPart() throws Exception {
+        open(compacted().setRetainBytes(200_000));
+        replica.state().cleaning().awaitTrims(true);
+        StartOffset start = replica.partition().start();
+        appendKilobytes(0, 200);
+        assertThat(replica.clean()).isTrue();
+        appendKilobytes(200, 200);
+        assertThat(replica.clean()).isTrue();
+        assertThat(replica.clean()).as("nothing is trimmed yet").isFalse();
+        assertThat(replica.records()).hasSize(400);
+
+        awaitTrim(start, 1);
+        assertThat(replica.clean()).isTrue();
+        assertThat(replica.records()).hasSizeBetween(200, 399);
+
+        appendKilobytes(400, 200);
+        appendKilobytes(600, 200);
+        appendKilobytes(800, 200);
+        awaitTrim(start, 401);
+        assertThat(replica.records()).hasSizeBetween(200, 599);
+    }
+
+    private void awaitTrim(StartOffset start, long offset) {
+        replica.await(() -> {
+            start.advance(replica.cleaner()::expiredOffset);
+            return replica.state().trimmed() >= offset;
+        });
+    }
+
+    @Test
+    void aLeaderThatHasDeletedByItselfTrimsBeforeItReportsItsFirstOffset() throws Exception {
+        open(LogState.newBuilder().setRetainBytes(100_000));
+        for (int first = 0; first < 400; first += 100) {
+            appendKilobytes(first, 100);
+        }
+        replica.await(() -> replica.log().offsets().first() > 0);
+
+        OffsetRange reported = replica.partition().confirmedOffsets(LoneReplica.deadline());
+
+        assertThat(replica.state().trimmed()).isPositive().isEqualTo(reported.first());
+    }
+
+    @Test
     void trimmingFreesTheDiskOfAQuietLogAndOutlastsARestart() throws Exception {
         open(compacted());
         appendKilobytes(0, 100);

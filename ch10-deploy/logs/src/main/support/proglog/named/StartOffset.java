@@ -1,0 +1,101 @@
+package proglog.named;
+
+import com.google.common.primitives.Longs;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.OffsetRange;
+
+/// Moves the first offset of a log by replicated trims, so that the offset is the same on all
+/// replicas and never goes back with a new leader. Thread-safe.
+///
+/// The leader proposes what its retention would delete, and the replicas delete what was trimmed. A
+/// replica deletes by itself only if its disk is full, or while some node is of an earlier version.
+/// If such a replica leads, it trims the log up to its own first record.
+final class StartOffset {
+
+    private static final Logger logger = LoggerFactory.getLogger(StartOffset.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final ReplicaState state;
+    private final BooleanSupplier allReadTrims;
+    private final AtomicBoolean isAdvancing = new AtomicBoolean();
+
+    StartOffset(ReplicaState state, BooleanSupplier allReadTrims) {
+        this.state = state;
+        this.allReadTrims = allReadTrims;
+    }
+
+    /// Whether the log may be trimmed.
+    boolean isReplicated() {
+        return state.trimmed() > 0 || allReadTrims.getAsBoolean();
+    }
+
+    /// Trims the log below the committed `offset`, if this node leads in `term`. The proposal
+    /// bypasses the admission, so that it frees a full disk.
+    void raise(long term, long offset, Deadline deadline) {
+        if (offset > state.trimmed()) {
+            var _ =
+                    deadline.await(
+                            state.engine()
+                                    .propose(
+                                            term,
+                                            CommandKind.command(
+                                                    CommandKind.TRIM, Longs.toByteArray(offset))));
+        }
+    }
+
+    /// Returns `held` once no later leader can have a lower first offset.
+    OffsetRange confirm(OffsetRange held, Deadline deadline) {
+        if (deleted(held) > state.trimmed() && isReplicated()) {
+            raise(state.engine().leadership().term(), held.first(), deadline);
+        }
+        return held;
+    }
+
+    /// Begins to trim what has expired, if this node leads. It does not wait.
+    ///
+    /// @param compacted returns the offset below which the compacted part has expired
+    void advance(LongSupplier compacted) {
+        long term = state.engine().leadership().term();
+        try {
+            if (state.engine().leadership().isSelf()
+                    && wanted(compacted) > state.trimmed()
+                    && isReplicated()
+                    && isAdvancing.compareAndSet(false, true)) {
+                Thread.ofVirtual().name("log-trim").start(() -> trim(term, compacted));
+            }
+        } catch (CommitLogException failure) {
+            logger.debug("the first offset of a log is unknown", failure);
+        }
+    }
+
+    // What had expired may have been due to other settings, or to entries that this leader's log
+    // no longer has. So it looks again.
+    private void trim(long term, LongSupplier compacted) {
+        try {
+            state.cleaning().checkRetention();
+            raise(term, wanted(compacted), Deadline.after(PATIENCE));
+        } catch (CommitLogException failure) { // the next call of advance retries
+            logger.debug("expired records were not trimmed", failure);
+        } finally {
+            isAdvancing.set(false);
+        }
+    }
+
+    private long wanted(LongSupplier compacted) {
+        OffsetRange held = state.records().offsets();
+        long expired = Math.max(state.cleaning().expiredOffset(), compacted.getAsLong());
+        return Math.clamp(expired, deleted(held), held.next());
+    }
+
+    // Without a limit, only lost files explain missing records. The other replicas keep theirs.
+    private long deleted(OffsetRange held) {
+        return state.policy().isLimited() ? held.first() : 0;
+    }
+}
