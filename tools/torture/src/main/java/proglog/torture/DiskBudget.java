@@ -7,6 +7,9 @@ record DiskBudget(long retainBytes) {
 
     static final long MEBIBYTE = 1024 * 1024;
 
+    // The most that a record counts towards the limit beside its value.
+    private static final long MOST_PER_RECORD = 68;
+
     /// Keeps all records.
     static final DiskBudget UNLIMITED = new DiskBudget(0);
 
@@ -35,8 +38,14 @@ record DiskBudget(long retainBytes) {
         return isLimited() ? 5 * retainBytes / 2 + 4 * MEBIBYTE : Long.MAX_VALUE;
     }
 
-    /// Whether retention explains that a log begins at `first`, and has only `valueBytes` left.
-    /// Segments go as a whole, and frames and indexes take room, too.
+    /// Whether a node may have `log`: it has all records, or as many as the limit says.
+    boolean isKeptBy(RangeReading log) {
+        long counted = log.valueBytes() + MOST_PER_RECORD * (log.next() - log.first());
+        return log.first() == 0 || (isLimited() && counted >= retainBytes);
+    }
+
+    /// Whether retention explains that a backup begins at `first`, and has only `valueBytes`. It
+    /// lacks the records after its snapshot, which have counted towards the limit.
     boolean explains(long first, long valueBytes) {
         return first == 0 || (isLimited() && valueBytes >= retainBytes / 4);
     }

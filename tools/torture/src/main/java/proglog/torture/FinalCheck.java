@@ -54,7 +54,7 @@ record FinalCheck(
                         context.observed());
         if (log.failure().isPresent()) {
             violations.add("every log can be read", log.failure().get());
-        } else if (!settings.budget().explains(log.first(), log.valueBytes())) {
+        } else if (!settings.budget().isKeptBy(log)) {
             violations.add(
                     "only retention deletes records",
                     "%s begins at offset %s, and has %s bytes of values"
