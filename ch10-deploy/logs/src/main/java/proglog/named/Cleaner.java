@@ -15,7 +15,6 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +26,6 @@ import proglog.consensus.jraft.LogCleaning;
 import proglog.storage.DurableFiles;
 import proglog.storage.RetentionClock;
 import proglog.storage.SealedStore;
-import proglog.storage.SegmentInfo;
-import proglog.storage.SegmentedLogConfig;
 
 /// Compacts one replica, a step at a time. The node's [CleanerThread] takes the steps; any thread
 /// may close it.
@@ -64,17 +61,13 @@ final class Cleaner {
     private final CommandLog log;
     private final Path scratch;
     private final InstantSource clock;
-    private final RetentionClock retentionClock;
+    private final CompactedRetention retention;
     private final int slots;
     private final Lock stepping = new ReentrantLock();
 
     private volatile boolean isClosed; // only ever becomes true
-    private volatile Expired expired; // written under stepping
     private long plannedEnd; // of the dirty records after step 1, or 0; guarded by stepping
     private Dirty dirty = new Dirty(-1, 0, Instant.EPOCH, 0, System.nanoTime()); // the same
-
-    /// By `policy`, retention keeps no record of the compacted part below `offset`.
-    private record Expired(CleanupPolicy policy, long offset) {}
 
     /// The first dirty record and its entry. The records below `seenEnd` existed at `seenNanos`.
     ///
@@ -96,9 +89,9 @@ final class Cleaner {
         this.log = state.engine().commands().orElseThrow();
         this.scratch = directory.resolve(SCRATCH + "-" + UUID.randomUUID());
         this.clock = clock;
-        this.retentionClock = new RetentionClock(clock, state.lastAppend());
+        this.retention =
+                new CompactedRetention(state, new RetentionClock(clock, state.lastAppend()));
         this.slots = slots;
-        this.expired = new Expired(state.policy(), 0);
         try (var leftovers = Files.newDirectoryStream(directory, SCRATCH + "*")) {
             for (Path leftover : leftovers) {
                 DurableFiles.deleteDirectory(leftover);
@@ -148,8 +141,7 @@ final class Cleaner {
             throws IOException {
         OffsetRange visible = state.records().offsets();
         long cleanEnd = part.map(one -> one.offsets().next()).orElse(0L);
-        long retained = part.isPresent() ? retained(policy, part.get()) : 0;
-        expired = new Expired(policy, retained);
+        long retained = part.isPresent() ? retention.check(policy, part.get()) : 0;
         long first = Math.max(visible.first(), engine.defersToTrims() ? 0 : retained);
         long firstDirty = Math.max(first, cleanEnd);
         if (policy.compacts() && firstDirty < visible.next()) {
@@ -183,38 +175,8 @@ final class Cleaner {
                         || part.bytesBefore(first) >= size / SLACK);
     }
 
-    // The first offset of `part` that retention keeps.
-    private long retained(CleanupPolicy policy, CompactedPart part) throws IOException {
-        long first = part.offsets().first();
-        if (part.count() == 0) {
-            return first;
-        }
-        Duration age = policy.retainAge();
-        if (!age.equals(SegmentedLogConfig.FOREVER)
-                && isOlder(part.index().getFirst().time(), age.plus(age.dividedBy(SLACK)))) {
-            first = part.offsetOf(time -> !isOlder(time, age));
-        }
-        if (policy.retainBytes() == Long.MAX_VALUE) {
-            return first;
-        }
-        long excess =
-                part.store().size()
-                        + bytes(
-                                log.indexOf(part.offsets().next()),
-                                log.nextIndex(),
-                                engine::countedBytes)
-                        - policy.retainBytes();
-        return excess > policy.retainBytes() / SLACK
-                ? Math.max(first, part.offsetAfter(excess))
-                : first;
-    }
-
-    private boolean isOlder(Instant time, Duration age) {
-        return retentionClock.isOlder(time, age, () -> time);
-    }
-
     private long expiredMillis(CleanupPolicy policy) {
-        boolean hasClockJumped = !isOlder(clock.instant().minusSeconds(1), Duration.ZERO);
+        boolean hasClockJumped = !retention.isOlder(clock.instant().minusSeconds(1), Duration.ZERO);
         return policy.compacts() && !hasClockJumped
                 ? Math.max(0, clock.millis() - policy.tombstoneRetention().toMillis())
                 : 0;
@@ -234,12 +196,12 @@ final class Cleaner {
         Duration age =
                 Collections.max(
                         List.of(Duration.between(dirty.time(), clock.instant()), dirty.watched()));
-        if (!policy.isDue(cleanBytes, bytes(dirty.index(), log.nextIndex()), age)) {
+        if (!policy.isDue(cleanBytes, retention.bytes(dirty.index(), log.nextIndex()), age)) {
             return; // without a search by time
         }
         long endIndex = log.indexOf(cleanableEnd(policy));
         if (endIndex > dirty.index()
-                && policy.isDue(cleanBytes, bytes(dirty.index(), endIndex), age)) {
+                && policy.isDue(cleanBytes, retention.bytes(dirty.index(), endIndex), age)) {
             if (endIndex > log.segments().getLast().offsets().first()) {
                 engine.roll();
             }
@@ -255,26 +217,6 @@ final class Cleaner {
         return Math.max(
                 state.records().offsetAt(clock.instant().minus(policy.minLag())),
                 dirty.watched().compareTo(policy.minLag()) >= 0 ? dirty.seenEnd() : 0);
-    }
-
-    private long bytes(long from, long to) {
-        return bytes(from, to, SegmentInfo::bytes);
-    }
-
-    // An estimate for the entries from the index `from` up to `to`.
-    private long bytes(long from, long to, ToLongFunction<SegmentInfo> size) {
-        double sum = 0;
-        for (SegmentInfo segment : log.segments()) {
-            OffsetRange held = segment.offsets();
-            long shared = Math.min(to, held.next()) - Math.max(from, held.first());
-            sum +=
-                    shared > 0
-                            ? (double) size.applyAsLong(segment)
-                                    * shared
-                                    / (held.next() - held.first())
-                            : 0;
-        }
-        return (long) sum;
     }
 
     private boolean clean(
@@ -308,10 +250,8 @@ final class Cleaner {
         }
     }
 
-    /// The offset below which the last step found the compacted part beyond a limit of retention.
-    long expiredOffset() {
-        Expired last = expired;
-        return last.policy().equals(state.policy()) ? last.offset() : 0;
+    CompactedRetention retention() {
+        return retention;
     }
 
     /// The size of the temporary files of the step that is running.

@@ -193,7 +193,7 @@ final class Replica implements AutoCloseable {
             configured = now;
         }
         awaitTrims();
-        partition.start().advance(cleaner::expiredOffset);
+        partition.start().advance(cleaner.retention()::expiredOffset);
         if (raft.leadership().isSelf()
                 && nextEntry.hasPassed()
                 && now.getCopiesList().stream()

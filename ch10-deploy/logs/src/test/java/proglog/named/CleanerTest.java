@@ -244,7 +244,7 @@ final class CleanerTest {
 
     private void awaitTrim(StartOffset start, long offset) {
         replica.await(() -> {
-            start.advance(replica.cleaner()::expiredOffset);
+            start.advance(replica.cleaner().retention()::expiredOffset);
             return replica.state().trimmed() >= offset;
         });
     }
