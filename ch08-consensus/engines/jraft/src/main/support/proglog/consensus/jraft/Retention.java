@@ -55,11 +55,9 @@ final class Retention implements StorageListener {
     /// What retention would delete, if Raft did not need it.
     ///
     /// @param index a snapshot up to this entry allows it; 0 if there is nothing to delete
-    /// @param excessBytes by how much the log is too large
-    /// @param sinceNanos since when there has been a backlog, by [System#nanoTime]
-    record Backlog(long index, long excessBytes, long sinceNanos) {
+    record Backlog(long index) {
 
-        static final Backlog NONE = new Backlog(0, 0, 0);
+        static final Backlog NONE = new Backlog(0);
 
         boolean exists() {
             return index != 0;
@@ -169,7 +167,6 @@ final class Retention implements StorageListener {
 
     private void delete(SegmentedLog log, LongFunction<EntryHeader> headers, RetentionClock clock) {
         List<SegmentInfo> segments = log.segments();
-        long bytes = segments.stream().mapToLong(SegmentInfo::bytes).sum();
         cut = Optional.empty();
         long end =
                 Math.max(
@@ -191,12 +188,10 @@ final class Retention implements StorageListener {
             } else {
                 deleteCompactedBefore(log, next);
                 log.truncatePrefix(next);
-                bytes -= oldest.bytes();
                 listener.dropped(oldest);
             }
         }
-        long since = backlog.exists() ? backlog.sinceNanos() : System.nanoTime();
-        backlog = new Backlog(waiting, Math.max(0, bytes - settings.retainBytes()), since);
+        backlog = new Backlog(waiting);
     }
 
     private void deleteCompactedBefore(SegmentedLog log, long index) {
