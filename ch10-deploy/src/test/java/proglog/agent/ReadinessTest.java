@@ -23,11 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.Bytes;
 import proglog.Deadline;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.storage.SegmentedLog;
+import proglog.storage.SegmentedLogConfig;
 
 /// What a node says before its catalogue is current and its replicas have caught up.
 @Tag("cluster")
@@ -54,6 +57,32 @@ final class ReadinessTest {
                 assertThatIOException()
                         .isThrownBy(() -> raw.call(new MetadataRequestData().setTopics(null), 12));
             }
+        }
+    }
+
+    @Test
+    void aNodeIsNotReadyOnTheFilesOfALaterVersion() throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            agents.start("a");
+            Path files;
+            try (Proglog client = agents.connect("root")) {
+                client.logs().create("orders").append(Message.of("kept"));
+                files = agents.replicaLog("a", client.logs().describe("orders").getId());
+            }
+            agents.stop("a");
+            try (SegmentedLog entries = SegmentedLog.open(files, SegmentedLogConfig.defaults())) {
+                byte[] entry = entries.read(entries.offsets().next() - 1).value().toByteArray();
+                entry[38] = 99; // the first byte after the entry's header is the command's kind
+                entries.append(Bytes.wrap(entry));
+            }
+
+            agents.start("a");
+
+            Background.until(() ->
+                    agents.admin("a", "/health/ready")
+                            .body()
+                            .contains("orders: a later version has written it; upgrade this node"));
+            assertThat(agents.isReady("a")).isFalse();
         }
     }
 

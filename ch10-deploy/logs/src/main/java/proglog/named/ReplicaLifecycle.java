@@ -288,6 +288,7 @@ final class ReplicaLifecycle {
     // A leader without this replica has every acknowledged record. Until there is such a leader,
     // these files may be the only files with some record.
     private void repair(LogState log, CorruptLogException damage) throws IOException {
+        LogFormat.requireKnown(damage);
         if (log.getCopiesCount() < Placement.COPIES
                 || node.reports()
                         .leader(log)

@@ -1,6 +1,8 @@
 package proglog.named;
 
+import java.io.IOException;
 import java.util.Optional;
+import proglog.CorruptLogException;
 import proglog.consensus.BatchView;
 import proglog.named.v1.CatalogueState;
 
@@ -20,7 +22,22 @@ final class LogFormat {
     /// The newest format that this node reads.
     static final int OWN = BatchView.readsPacked() ? RETENTION_TRIMS : 0;
 
+    // What every version says of a command that it does not know. The entry's checksum was right.
+    private static final String UNKNOWN_COMMAND = "a command of version ";
+
     private LogFormat() {}
+
+    /// Whether a replica has failed with `problem` because a later version wrote its files.
+    static boolean isTooNew(String problem) {
+        return problem.contains(UNKNOWN_COMMAND);
+    }
+
+    /// Fails if `damage` is no corruption, and a repair would only fetch the same entries again.
+    static void requireKnown(CorruptLogException damage) throws IOException {
+        if (isTooNew(String.valueOf(damage.getMessage()))) {
+            throw new IOException(damage.getMessage(), damage);
+        }
+    }
 
     /// Fails unless `node` reads `format`, which new settings need. A node that has not `reported`
     /// its format is trusted once the cluster has used `format`, because all nodes read it then.

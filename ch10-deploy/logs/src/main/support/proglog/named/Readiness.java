@@ -56,7 +56,9 @@ final class Readiness {
             own.ifPresent(_ -> held.add(Assignments.group(log)));
             Optional<String> reason =
                     own.isPresent() ? reason(replicas, own.get()) : awaitedTopUp(all, log);
-            if (isStranded(replicas, own)) {
+            if (LogFormat.isTooNew(replicas.report(node.name()).getProblem())) {
+                waiting.add(log.getName() + ": a later version has written it; upgrade this node");
+            } else if (isStranded(replicas, own)) {
                 stranded.add(log.getName());
             } else if (reason.isPresent()) {
                 waiting.add("%s: %s".formatted(log.getName(), reason.get()));

@@ -1,5 +1,7 @@
 package proglog.named;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -129,8 +131,11 @@ record ReplicaFiles(Path directory) {
     }
 
     /// Whether the engine has noted corruption that it would not find when it starts.
-    boolean hasDamageNote() {
-        return Files.exists(directory.resolve(DirectoryOwner.DAMAGE_NOTE));
+    boolean hasDamageNote() throws IOException {
+        Path note = directory.resolve(DirectoryOwner.DAMAGE_NOTE);
+        // An earlier version takes the entries of a later one for corruption.
+        return Files.exists(note)
+                && !LogFormat.isTooNew(new String(Files.readAllBytes(note), UTF_8));
     }
 
     /// Whether the engine has noted that the leader lacks entries that are committed here.

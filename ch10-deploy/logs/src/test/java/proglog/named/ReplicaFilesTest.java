@@ -39,6 +39,17 @@ final class ReplicaFilesTest {
         assertThat(files.ticket()).isEmpty();
     }
 
+    @Test
+    void takesNoUnknownCommandForCorruption() throws IOException {
+        create("damage");
+        assertThat(files.hasDamageNote()).isTrue();
+
+        Files.writeString(
+                files.directory().resolve("damage"),
+                "a command of version 5; only version 1 can be read");
+        assertThat(files.hasDamageNote()).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"log/0001.store", "snapshots/snapshot_20"})
     void needsItsFirstEntryOrASnapshot(String name) throws IOException {

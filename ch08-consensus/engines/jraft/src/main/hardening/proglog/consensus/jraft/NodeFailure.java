@@ -37,7 +37,7 @@ final class NodeFailure {
 
     /// Fails the node because its log or its vote has.
     void fail(Throwable cause) {
-        String why = String.valueOf(cause.getMessage());
+        String why = describe(cause);
         // Only a majority of other voters can replace the node's files.
         if (cause instanceof CorruptLogException
                 && !raft.isOver()
@@ -45,6 +45,13 @@ final class NodeFailure {
             note(DirectoryOwner.DAMAGE_NOTE, why);
         }
         fail(why);
+    }
+
+    /// Why `cause` happened. JRaft's own exception may have only a status.
+    static String describe(Throwable cause) {
+        return cause instanceof RaftException raft && raft.getMessage() == null
+                ? String.valueOf(raft.getStatus().getErrorMsg())
+                : String.valueOf(cause.getMessage());
     }
 
     /// Fails the node because the leader lacks entries that are committed here.

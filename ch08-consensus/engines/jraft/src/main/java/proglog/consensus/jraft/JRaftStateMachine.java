@@ -205,7 +205,7 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     @Override
     public void onError(RaftException failure) {
-        logger.error("{}this node is out of service: {}", prefix, failure.getMessage(), failure);
+        logger.error("{}this node is out of service: {}", prefix, NodeFailure.describe(failure));
         leadership.clearLeader(ownTerm);
         events.failed(failure);
     }
