@@ -114,7 +114,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                             "BOOLEAN",
                             "false",
                             "there is no tiered storage"),
-                    rule("retention.bytes", "-1", longs(-1), "log.retention.bytes"),
+                    rule("retention.bytes", "-1", sizes(), "log.retention.bytes"),
                     rule("retention.ms", "-1", longs(-1), "log.retention.ms"),
                     rule(
                             "segment.bytes",
@@ -213,7 +213,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
     }
 
     private static Values policies() {
-        Values lists = oneOf("LIST", "delete", "compact", "compact,delete", "delete,compact");
+        Values lists = oneOf("LIST", "delete", "compact", "compact,delete", "delete,compact", "");
         return new Values(
                 lists.type(),
                 lists.expected(),
@@ -238,6 +238,14 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                                                         .allMatch(one ->
                                                                 one.strip()
                                                                         .matches("(\\d+:\\d+)?"))));
+    }
+
+    // As in Kafka, any negative size means that there is no limit.
+    private static Values sizes() {
+        return new Values(
+                "LONG",
+                "a whole number, or -1 for no limit",
+                text -> Optional.of(String.valueOf(Math.max(-1, Long.parseLong(text)))));
     }
 
     private static Values ints(int least) {
@@ -265,6 +273,6 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                 text ->
                         Optional.of(Double.parseDouble(text))
                                 .filter(ratio -> ratio >= 0 && ratio <= 1)
-                                .map(_ -> text));
+                                .map(String::valueOf));
     }
 }

@@ -35,6 +35,8 @@ final class TopicSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "cleanup.policy, '', ''",
+        "retention.bytes, -5, -1",
         "cleanup.policy, ' Delete , compact', 'delete,compact'",
         "segment.ms, ' +01 ', 1",
         "retention.ms, 0, 0",
@@ -44,7 +46,7 @@ final class TopicSettingsTest {
         "message.timestamp.before.max.ms, 5, 5",
         "leader.replication.throttled.replicas, '0:1, 1:2', '0:1, 1:2'",
         "message.format.version, 3.0-IV1, 3.0-IV1",
-        "min.cleanable.dirty.ratio, 1, 1"
+        "min.cleanable.dirty.ratio, 1, 1.0"
     })
     void storesAValueInItsPlainForm(String name, String value, String stored) {
         assertThat(with(Map.of(name, value)).chosen(USUAL)).isEqualTo(Map.of(name, stored));
@@ -52,7 +54,6 @@ final class TopicSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "cleanup.policy, ''",
         "cleanup.policy, 'compact,'",
         "segment.ms, 0",
         "retention.ms, 7d",
