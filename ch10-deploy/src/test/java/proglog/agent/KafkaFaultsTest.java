@@ -199,8 +199,9 @@ final class KafkaFaultsTest {
                     RawKafka raw = kafka.raw("a", Optional.of("root"))) {
                 assertThat(consumer.committed(Set.of(FIRST)))
                         .containsEntry(FIRST, new OffsetAndMetadata(4));
-                assertThat(consumer.offsetsForTimes(Map.of(FIRST, 10L)))
-                        .containsEntry(FIRST, new OffsetAndTimestamp(0, 5000));
+                assertThat(consumer.offsetsForTimes(Map.of(FIRST, 10L)).get(FIRST))
+                        .returns(0L, OffsetAndTimestamp::offset)
+                        .returns(5000L, OffsetAndTimestamp::timestamp);
                 raw.produce("orders", RawKafka.batch(producer, 0, 10));
                 raw.produce("orders", RawKafka.batch(producer, 10, 10));
                 assertThat(List.of(raw.produced(), raw.produced())).containsExactly("1", "11");

@@ -215,9 +215,9 @@ final class KafkaPortTest {
             producer.flush();
 
             assertThat(consumer.offsetsForTimes(Map.of(FIRST, 1500L)))
-                    .containsEntry(FIRST, new OffsetAndTimestamp(1, 3000));
+                    .containsEntry(FIRST, new OffsetAndTimestamp(1, 3000, Optional.of(0)));
             assertThat(consumer.offsetsForTimes(Map.of(FIRST, 3001L)))
-                    .containsEntry(FIRST, new OffsetAndTimestamp(3, 4000));
+                    .containsEntry(FIRST, new OffsetAndTimestamp(3, 4000, Optional.of(0)));
             assertThat(consumer.offsetsForTimes(Map.of(FIRST, 4001L))).containsEntry(FIRST, null);
             assertThat(consumer.endOffsets(List.of(FIRST))).containsEntry(FIRST, 4L);
         }

@@ -39,9 +39,13 @@ final class GroupExpiry {
                 group.getCommitsMap().values().stream()
                         .mapToLong(Commit::getMillis)
                         .reduce(group.getGeneration().getMillis(), Math::max);
-        return millis - used >= (group.getCommitsCount() == 0 ? UNUSED : ABANDONED).toMillis()
-                ? Optional.of(change.setIsDeleted(true))
-                : Optional.empty();
+        long kept =
+                group.getCommitsMap().values().stream()
+                        .mapToLong(commit ->
+                                Math.max(ABANDONED.toMillis(), commit.getRetentionMillis()))
+                        .max()
+                        .orElse(UNUSED.toMillis());
+        return millis - used >= kept ? Optional.of(change.setIsDeleted(true)) : Optional.empty();
     }
 
     /// `change` with the time `millis` on all that it stores.

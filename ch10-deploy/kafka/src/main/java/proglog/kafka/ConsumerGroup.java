@@ -40,7 +40,6 @@ final class ConsumerGroup {
     static final long GATHERING = 500;
 
     private static final long MAX_GATHERING = 3000;
-    private static final long MAX_INVITATION = 10_000; // a client joins again at once
 
     // With these protocols, members give up all partitions before they join again.
     private static final Set<String> EAGER = Set.of("range", "roundrobin", "sticky");
@@ -93,7 +92,7 @@ final class ConsumerGroup {
     /// its first response would leave behind a member for which the group would wait.
     void invite(Member member, String type, Set<String> protocols, long now) {
         requireCompatible(member, type, protocols);
-        invited.put(member.getId(), now + Math.min(member.getSessionMillis(), MAX_INVITATION));
+        invited.put(member.getId(), now + member.getSessionMillis());
     }
 
     /// Adds or updates `member`. The result completes when all members of its generation have
@@ -120,7 +119,7 @@ final class ConsumerGroup {
         seat.refuse(Errors.REBALANCE_IN_PROGRESS);
         CompletableFuture<JoinGroupResponseData> answer = new CompletableFuture<>();
         seat.joining = answer;
-        seat.member = member;
+        seat.member = member.toBuilder().setAssignment(seat.member.getAssignment()).build();
         seat.protocols = protocols;
         seats.put(id, seat);
         protocolType = type;
@@ -158,6 +157,9 @@ final class ConsumerGroup {
     }
 
     private void rebalance(long now) {
+        if (state == State.COMPLETING) {
+            seats.values().forEach(seat -> seat.assign(ByteString.EMPTY));
+        }
         if (state != State.PREPARING) {
             hearThoseThatSync(now);
             seats.values().forEach(seat -> seat.refuseSync(Errors.REBALANCE_IN_PROGRESS));
@@ -239,11 +241,7 @@ final class ConsumerGroup {
         CompletableFuture<SyncGroupResponseData> answer = new CompletableFuture<>();
         seat.syncing = answer;
         if (assigns(id) && !isAssigned) {
-            seats.forEach((other, one) ->
-                    one.member =
-                            one.member.toBuilder()
-                                    .setAssignment(shares.getOrDefault(other, ByteString.EMPTY))
-                                    .build());
+            seats.forEach((other, one) -> one.assign(shares.getOrDefault(other, ByteString.EMPTY)));
             isAssigned = true;
             unstored = Optional.of(generation());
         }
@@ -292,7 +290,8 @@ final class ConsumerGroup {
         }
     }
 
-    private void hear(String id, int in, long now) {
+    /// Notes that the member `id` is alive, provided that it is `in` the current generation.
+    void hear(String id, int in, long now) {
         Seat seat = seat(id);
         if (in != generation) {
             throw Errors.ILLEGAL_GENERATION.exception();
@@ -311,13 +310,13 @@ final class ConsumerGroup {
         }
     }
 
+    /// Removes the member `id`. Others may leave with it, so the rebalance ends only at a [#tick].
     void leave(String id, long now) {
         if (invited.remove(id) == null) {
             seat(id).refuse(Errors.UNKNOWN_MEMBER_ID);
             seats.remove(id);
             gatheredAt = seats.isEmpty() ? now : gatheredAt;
             rebalance(now);
-            tick(now);
         }
     }
 

@@ -129,7 +129,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
 
     void answer(Request request, FetchRequestData asked, Connection connection) {
         FetchResponseData answer = new FetchResponseData();
-        if (asked.sessionId() != 0 && asked.sessionEpoch() > 0) {
+        if (asked.sessionEpoch() > 0) { // it continues a session
             answer.setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
             connection.answer(
                     request, answer, request.version(), connection.client().share(budget));

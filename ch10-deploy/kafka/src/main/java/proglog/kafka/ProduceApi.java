@@ -51,6 +51,11 @@ final class ProduceApi {
     }
 
     InitProducerIdResponseData newProducer(InitProducerIdRequestData request, Caller caller) {
+        if ("".equals(request.transactionalId())
+                || (request.producerId() == -1) != (request.producerEpoch() == -1)) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "the transactional id is empty, or only one of producer id and epoch is set");
+        }
         if (request.transactionalId() != null) {
             throw KafkaErrors.transaction();
         }

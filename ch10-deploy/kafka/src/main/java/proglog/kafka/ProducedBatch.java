@@ -41,7 +41,10 @@ final class ProducedBatch {
         ProduceRequest.validateRecords(version, records);
         DefaultRecordBatch batch = (DefaultRecordBatch) records.firstBatch();
         batch.ensureValid();
-        if (batch.isTransactional() || batch.isControlBatch()) {
+        if (batch.isControlBatch()) {
+            throw invalid("only a broker may write a control batch");
+        }
+        if (batch.isTransactional()) {
             throw KafkaErrors.transaction();
         }
         int count = batch.countOrNull();

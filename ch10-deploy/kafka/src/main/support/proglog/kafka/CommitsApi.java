@@ -51,13 +51,13 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
     OffsetCommitResponseData commit(OffsetCommitRequestData asked, Caller caller) {
-        GroupsApi.requireUsable(asked.groupId(), caller);
+        GroupsApi.requireForCommits(asked.groupId(), caller);
         if (asked.topics().stream().anyMatch(this::lacksAPartition)) {
             var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
         }
         OffsetCommitResponseData answer = new OffsetCommitResponseData();
         Group.Builder change = Group.newBuilder().setName(asked.groupId());
-        List<OffsetCommitResponsePartition> taken = new ArrayList<>();
+        List<OffsetCommitResponsePartition> known = new ArrayList<>();
         for (var topic : asked.topics()) {
             OffsetCommitResponseTopic ofTopic =
                     new OffsetCommitResponseTopic().setName(topic.name());
@@ -68,19 +68,20 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                 .setPartitionIndex(partition.partitionIndex());
                 ApiError error =
                         KafkaErrors.ofGroup(() -> {
-                            change.putCommits(
-                                    id(topic.name(), partition.partitionIndex(), caller),
-                                    commit(partition));
-                            taken.add(result);
+                            long id = id(topic.name(), partition.partitionIndex(), caller);
+                            known.add(result);
+                            change.putCommits(id, commit(partition, asked.retentionTimeMs()));
                         });
                 ofTopic.partitions().add(result.setErrorCode(error.error().code()));
             }
         }
-        if (!taken.isEmpty()) {
+        if (!known.isEmpty()) {
             ApiError error =
                     KafkaErrors.ofGroup(
                             () -> await(coordinator.with(led -> store(led, asked, change))));
-            taken.forEach(result -> result.setErrorCode(error.error().code()));
+            if (error.isFailure()) {
+                known.forEach(result -> result.setErrorCode(error.error().code()));
+            }
         }
         return answer;
     }
@@ -90,7 +91,8 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         return asked.partitions().stream().anyMatch(one -> one.partitionIndex() >= count);
     }
 
-    private static Commit commit(OffsetCommitRequestData.OffsetCommitRequestPartition asked) {
+    private static Commit commit(
+            OffsetCommitRequestData.OffsetCommitRequestPartition asked, long retentionMillis) {
         String metadata = Objects.requireNonNullElse(asked.committedMetadata(), "");
         if (metadata.length() > Limits.COMMIT_METADATA_CHARACTERS) {
             throw Errors.OFFSET_METADATA_TOO_LARGE.exception(
@@ -101,6 +103,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 .setOffset(asked.committedOffset())
                 .setLeaderEpoch(asked.committedLeaderEpoch())
                 .setMetadata(metadata)
+                .setRetentionMillis(Math.max(0, retentionMillis))
                 .build();
     }
 
@@ -111,8 +114,13 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 generation < 0
                         ? led.open(asked.groupId())
                         : led.find(asked.groupId(), Errors.ILLEGAL_GENERATION);
-        StaticMembers.requireCurrent(group, asked.memberId(), asked.groupInstanceId())
-                .requireMayCommit(asked.memberId(), generation, led.now());
+        if (group.state() != ConsumerGroup.State.EMPTY) {
+            var _ = StaticMembers.requireCurrent(group, asked.memberId(), asked.groupInstanceId());
+        }
+        group.requireMayCommit(asked.memberId(), generation, led.now());
+        if (change.getCommitsCount() == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
         Group stored = led.stored(asked.groupId());
         requireRoom(led, stored, change, generation >= 0);
         Map.copyOf(change.getCommitsMap())
@@ -287,6 +295,9 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     private void delete(
             OffsetDeleteRequestData asked, Caller caller, OffsetDeleteResponseData answer) {
         caller.requireOnGroup(asked.groupId(), Action.MANAGE);
+        if (asked.groupId().isEmpty()) {
+            throw GroupsApi.invalidName();
+        }
         topics.refresh(Deadline.never());
         Set<String> inUse =
                 subscribed(

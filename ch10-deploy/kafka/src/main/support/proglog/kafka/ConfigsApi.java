@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfig
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
@@ -26,6 +28,8 @@ record ConfigsApi(Topics topics, int autoCreated) {
 
     private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
     private static final byte BROKER = ConfigResource.Type.BROKER.id();
+
+    private record Resource(byte type, String name) {}
 
     DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
         DescribeConfigsResponseData answer = new DescribeConfigsResponseData();
@@ -61,6 +65,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
             return;
         }
         caller.requireToSee(asked.resourceName());
+        TopicsApi.requireName(asked.resourceName());
         KafkaErrors.requireCurrent(topics);
         topics.settings(KafkaErrors.partitions(topics, asked.resourceName()).getFirst()).stream()
                 .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
@@ -70,20 +75,29 @@ record ConfigsApi(Topics topics, int autoCreated) {
     /// The older request, after which what it does not name has its default.
     AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
         AlterConfigsResponseData answer = new AlterConfigsResponseData();
+        var repeats =
+                new Repeats<>(
+                        "resource",
+                        request.resources().stream()
+                                .map(one -> new Resource(one.resourceType(), one.resourceName())));
         for (var asked : request.resources()) {
+            var settings =
+                    asked.configs().stream()
+                            .map(one ->
+                                    new AlterableConfig()
+                                            .setName(one.name())
+                                            .setValue(one.value())
+                                            .setConfigOperation(OpType.SET.id()))
+                            .toList();
             ApiError error =
                     change(
-                            asked.resourceType(),
-                            asked.resourceName(),
+                            new Resource(asked.resourceType(), asked.resourceName()),
+                            repeats,
                             request.validateOnly(),
                             caller,
-                            (chosen, _) -> {
+                            (chosen, all) -> {
                                 chosen.clear();
-                                chosen.putAll(
-                                        TopicConfig.read(
-                                                asked.configs(),
-                                                one -> one.name(),
-                                                one -> one.value()));
+                                TopicConfig.alter(chosen, settings, all);
                             });
             answer.responses()
                     .add(
@@ -99,11 +113,16 @@ record ConfigsApi(Topics topics, int autoCreated) {
     IncrementalAlterConfigsResponseData alter(
             IncrementalAlterConfigsRequestData request, Caller caller) {
         IncrementalAlterConfigsResponseData answer = new IncrementalAlterConfigsResponseData();
+        var repeats =
+                new Repeats<>(
+                        "resource",
+                        request.resources().stream()
+                                .map(one -> new Resource(one.resourceType(), one.resourceName())));
         for (var asked : request.resources()) {
             ApiError error =
                     change(
-                            asked.resourceType(),
-                            asked.resourceName(),
+                            new Resource(asked.resourceType(), asked.resourceName()),
+                            repeats,
                             request.validateOnly(),
                             caller,
                             (chosen, all) -> TopicConfig.alter(chosen, asked.configs(), all));
@@ -119,17 +138,19 @@ record ConfigsApi(Topics topics, int autoCreated) {
     }
 
     private ApiError change(
-            byte type,
-            String topic,
+            Resource resource,
+            Repeats<Resource> repeats,
             boolean onlyChecks,
             Caller caller,
             BiConsumer<Map<String, String>, List<TopicSetting>> change) {
         return TopicConfig.attempt(() -> {
-            if (type != TOPIC) {
+            repeats.requireOnce(resource);
+            if (resource.type() != TOPIC || resource.name().isEmpty()) { // or the defaults of all
                 throw Errors.INVALID_REQUEST.exception(
                         "only the settings of a topic can be changed");
             }
-            LogState first = TopicsApi.managed(topics, topic, caller).getFirst();
+            TopicsApi.requireName(resource.name());
+            LogState first = TopicsApi.managed(topics, resource.name(), caller).getFirst();
             topics.configure(
                     first, chosen -> change.accept(chosen, topics.settings(first)), onlyChecks);
         });

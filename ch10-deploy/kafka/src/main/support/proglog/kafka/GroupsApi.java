@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
@@ -56,13 +57,25 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     private static final short INVITES_FROM = 4; // the version in which a client can be given an id
     private static final String CLASSIC = "classic";
 
-    /// Fails unless `caller` may use the group `name`.
-    static void requireUsable(String name, Caller caller) {
+    /// Fails unless `caller` may commit offsets for the group `name`. That name may be empty, which
+    /// is the default of older consumers that join no group.
+    static void requireForCommits(String name, Caller caller) {
         caller.requireOnGroup(name, Action.CONSUME);
-        if (name.isEmpty() || name.length() > Limits.GROUP_NAME_CHARACTERS) {
-            throw Errors.INVALID_GROUP_ID.exception(
-                    "set group.id to 1 to %s characters".formatted(Limits.GROUP_NAME_CHARACTERS));
+        if (name.length() > Limits.GROUP_NAME_CHARACTERS) {
+            throw invalidName();
         }
+    }
+
+    private static void requireUsable(String name, Caller caller) {
+        requireForCommits(name, caller);
+        if (name.isEmpty()) {
+            throw invalidName();
+        }
+    }
+
+    static ApiException invalidName() {
+        return Errors.INVALID_GROUP_ID.exception(
+                "set group.id to 1 to %s characters".formatted(Limits.GROUP_NAME_CHARACTERS));
     }
 
     JoinGroupResponseData join(Request request, JoinGroupRequestData asked, Connection connection) {
@@ -166,6 +179,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                                     asked.groupId(),
                                     asked.memberId(),
                                     asked.groupInstanceId());
+                    requireProtocol(group, asked, led.now());
                     if (!shares.isEmpty()) {
                         led.requireRoom(
                                 asked.groupId(),
@@ -178,6 +192,17 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                     return share;
                 });
         return connection.await(answer, Deadline.after(MAX_REBALANCE));
+    }
+
+    static void requireProtocol(ConsumerGroup group, SyncGroupRequestData asked, long now) {
+        group.hear(asked.memberId(), asked.generationId(), now);
+        Generation chosen = group.generation();
+        if ((asked.protocolType() != null && !asked.protocolType().equals(chosen.getProtocolType()))
+                || (asked.protocolName() != null
+                        && !asked.protocolName().equals(chosen.getProtocol()))) {
+            throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception(
+                    "the member names another protocol than its group has chosen");
+        }
     }
 
     HeartbeatResponseData heartbeat(HeartbeatRequestData asked, Caller caller) {
@@ -194,13 +219,22 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     LeaveGroupResponseData leave(LeaveGroupRequest request, Caller caller) {
         String name = request.data().groupId();
         requireUsable(name, caller);
-        List<MemberResponse> results =
-                coordinator.with(led ->
-                        request.members().stream().map(one -> leave(led, name, one)).toList());
+        List<MemberResponse> results = coordinator.with(led -> leave(led, name, request.members()));
         return new LeaveGroupResponse(results, Errors.NONE, 0, request.version()).data();
     }
 
-    private static MemberResponse leave(Coordinator.Term led, String name, MemberIdentity member) {
+    static List<MemberResponse> leave(
+            Coordinator.Term led, String name, List<MemberIdentity> members) {
+        List<MemberResponse> results = members.stream().map(one -> remove(led, name, one)).toList();
+        led.find(name)
+                .ifPresent(group -> {
+                    group.tick(led.now());
+                    var _ = led.save(name, group);
+                });
+        return results;
+    }
+
+    private static MemberResponse remove(Coordinator.Term led, String name, MemberIdentity member) {
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
                     ConsumerGroup group = led.find(name, Errors.UNKNOWN_MEMBER_ID);
@@ -211,7 +245,6 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                                     ? StaticMembers.memberId(group, instance).orElse("")
                                     : member.memberId();
                     StaticMembers.requireCurrent(group, id, instance).leave(id, led.now());
-                    var _ = led.save(name, group);
                 });
         return new MemberResponse()
                 .setMemberId(member.memberId())
@@ -290,7 +323,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
         return answer;
     }
 
-    // During a rebalance the members have no partitions to show.
+    // During a rebalance there is no protocol, and members show their previous assignments.
     private static DescribedGroup describe(@Nullable ConsumerGroup group, DescribedGroup result) {
         if (group == null) {
             return result.setGroupState("Dead");
@@ -303,14 +336,13 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                             .setMemberId(member.getId())
                             .setGroupInstanceId(StaticMembers.instanceId(member))
                             .setClientId(member.getClientId())
-                            .setClientHost(member.getHost());
+                            .setClientHost(member.getHost())
+                            .setMemberAssignment(member.getAssignment().toByteArray());
             result.members()
                     .add(
                             isStable
                                     ? shown.setMemberMetadata(
-                                                    member.getSubscription().toByteArray())
-                                            .setMemberAssignment(
-                                                    member.getAssignment().toByteArray())
+                                            member.getSubscription().toByteArray())
                                     : shown);
         }
         return result.setGroupState(group.state().shown)

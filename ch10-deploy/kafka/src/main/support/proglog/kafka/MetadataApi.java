@@ -195,14 +195,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                     if (isById && !isCurrent && name.isEmpty()) {
                         throw Errors.LEADER_NOT_AVAILABLE.exception();
                     }
-                    if (!Topics.isName(name)) {
-                        throw (isById ? Errors.UNKNOWN_TOPIC_ID : Errors.INVALID_TOPIC_EXCEPTION)
-                                .exception(
-                                        isById
-                                                ? "no topic has this id"
-                                                : "name a topic with 1 to 249 letters, digits,"
-                                                        + " dots, hyphens and underscores");
+                    if (isById && name.isEmpty()) {
+                        throw Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id");
                     }
+                    TopicsApi.requireName(name);
                     caller.requireToSee(name);
                     if (!isUsable || (!isCurrent && topics.partitions(name).isEmpty())) {
                         throw Errors.LEADER_NOT_AVAILABLE.exception();

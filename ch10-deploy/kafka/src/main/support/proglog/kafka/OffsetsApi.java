@@ -1,6 +1,7 @@
 package proglog.kafka;
 
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -29,6 +30,7 @@ import proglog.named.Topics;
 record OffsetsApi(Topics topics) {
 
     private static final short HAS_EPOCH_FROM = 4;
+    private static final short HAS_GREATEST_FROM = 7;
 
     static OffsetRange confirmed(Partition partition) {
         return partition.confirmedOffsets(Deadline.after(Limits.PATIENCE));
@@ -78,6 +80,16 @@ record OffsetsApi(Topics topics) {
 
     ListOffsetsResponseData list(ListOffsetsRequestData request, short version, Caller caller) {
         ListOffsetsResponseData answer = new ListOffsetsResponseData();
+        var repeats =
+                new Repeats<>(
+                        "partition",
+                        request.topics().stream()
+                                .flatMap(topic ->
+                                        topic.partitions().stream()
+                                                .map(one ->
+                                                        new TopicPartition(
+                                                                topic.name(),
+                                                                one.partitionIndex()))));
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse ofTopic = new ListOffsetsTopicResponse().setName(topic.name());
             answer.topics().add(ofTopic);
@@ -88,10 +100,16 @@ record OffsetsApi(Topics topics) {
                 ApiError error =
                         KafkaErrors.ofPartition(() -> {
                             caller.requireToSee(topic.name());
+                            repeats.requireOnce(
+                                    new TopicPartition(topic.name(), asked.partitionIndex()));
+                            requireKnown(asked.timestamp(), version);
                             Partition partition =
-                                    KafkaErrors.led(topics, topic.name(), asked.partitionIndex());
+                                    requireEpoch(
+                                            KafkaErrors.led(
+                                                    topics, topic.name(), asked.partitionIndex()),
+                                            asked.currentLeaderEpoch());
                             find(partition, asked.timestamp(), result);
-                            if (version >= HAS_EPOCH_FROM && asked.timestamp() < 0) {
+                            if (version >= HAS_EPOCH_FROM && result.offset() >= 0) {
                                 result.setLeaderEpoch(partition.history().epoch());
                             }
                         });
@@ -101,16 +119,26 @@ record OffsetsApi(Topics topics) {
         return answer;
     }
 
+    // A negative time is a code.
+    private static void requireKnown(long time, short version) {
+        long lowest =
+                version >= HAS_GREATEST_FROM
+                        ? ListOffsetsRequest.MAX_TIMESTAMP
+                        : ListOffsetsRequest.EARLIEST_TIMESTAMP;
+        if (time < lowest) {
+            throw Errors.UNSUPPORTED_VERSION.exception(
+                    "ask for the earliest offset, the latest offset, the offset of a time, or, with"
+                            + " a client for Kafka 3 or later, that of the greatest timestamp");
+        }
+    }
+
     private static void find(Partition partition, long time, ListOffsetsPartitionResponse result) {
         OffsetRange held = confirmed(partition);
         if (time == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
             result.setOffset(held.first());
         } else if (time == ListOffsetsRequest.LATEST_TIMESTAMP) {
             result.setOffset(held.next());
-        } else if (time < 0 && time != ListOffsetsRequest.MAX_TIMESTAMP) {
-            throw Errors.UNSUPPORTED_VERSION.exception(
-                    "ask for the earliest offset, the latest offset, the offset of a time, or that"
-                            + " of the greatest timestamp");
+
         } else {
             search(partition, held, time)
                     .ifPresent(record ->

@@ -3,8 +3,8 @@ package proglog.kafka;
 import com.google.protobuf.ByteString;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +39,7 @@ final class Seat {
     static String elected(Collection<Seat> seats) {
         Set<String> common = new HashSet<>(seats.iterator().next().protocols.keySet());
         seats.forEach(seat -> common.retainAll(seat.protocols.keySet()));
-        Map<String, Integer> votes = new LinkedHashMap<>();
+        Map<String, Integer> votes = new HashMap<>(); // its order breaks a tie as in Kafka
         for (Seat seat : seats) {
             seat.protocols.keySet().stream()
                     .filter(common::contains)
@@ -68,14 +68,17 @@ final class Seat {
         return List.copyOf(protocols.entrySet()).equals(List.copyOf(offered.entrySet()));
     }
 
-    /// Gives the member its subscription for `protocol`, and no partitions yet.
+    /// Gives the member its subscription for `protocol`.
     void begin(String protocol, long now) {
         heard = now;
         member =
                 member.toBuilder()
                         .setSubscription(protocols.getOrDefault(protocol, ByteString.EMPTY))
-                        .clearAssignment()
                         .build();
+    }
+
+    void assign(ByteString assignment) {
+        member = member.toBuilder().setAssignment(assignment).build();
     }
 
     /// Ends whatever the member waits for with `error`.

@@ -49,9 +49,13 @@ final class StaticMembers {
         return number.matches("\\d{1,18}") ? Long.parseLong(number) : 0;
     }
 
-    /// Rejects the member `id` if another member has its `instance` id. Returns `group`.
+    /// Rejects the member `id` unless its `instance` id, if any, belongs to it. Returns `group`.
     static ConsumerGroup requireCurrent(ConsumerGroup group, String id, @Nullable String instance) {
-        String current = memberId(group, instance).orElse(id);
+        String current =
+                instance == null
+                        ? id
+                        : memberId(group, instance)
+                                .orElseThrow(Errors.UNKNOWN_MEMBER_ID::exception);
         if (current.equals(id)) {
             return group;
         }
@@ -75,8 +79,7 @@ final class StaticMembers {
         }
         former.refuse(Errors.FENCED_INSTANCE_ID);
         successor.begin(protocol, successor.heard);
-        successor.member =
-                successor.member.toBuilder().setAssignment(former.member.getAssignment()).build();
+        successor.assign(former.member.getAssignment());
         List<Seat> inOrder = new ArrayList<>(seats.values());
         inOrder.set(inOrder.indexOf(former), successor);
         seats.clear();

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
@@ -73,12 +73,13 @@ final class TopicConfig {
         return (isChosen ? ConfigSource.TOPIC_CONFIG : ConfigSource.DEFAULT_CONFIG).id();
     }
 
-    /// The settings in the `entries` of a request. Of two values for one name, the last counts.
-    static <T> Map<String, String> read(
-            Collection<T> entries, Function<T, String> name, Function<T, String> value) {
+    /// The settings of a new topic. Of two values for one name, the last counts.
+    static Map<String, String> read(Collection<CreatableTopicConfig> entries) {
         Map<String, String> settings = new HashMap<>();
-        entries.forEach(
-                one -> settings.put(name.apply(one), required(name.apply(one), value.apply(one))));
+        for (CreatableTopicConfig one : entries) {
+            requireValue(one.name(), one.value(), Errors.INVALID_CONFIG);
+            settings.put(one.name(), one.value());
+        }
         return settings;
     }
 
@@ -87,15 +88,16 @@ final class TopicConfig {
             Map<String, String> chosen,
             Collection<AlterableConfig> operations,
             List<TopicSetting> all) {
-        if (operations.stream().map(AlterableConfig::name).distinct().count() < operations.size()) {
-            throw Errors.INVALID_REQUEST.exception("the request names a setting twice");
-        }
+        new Repeats<>("setting", operations.stream().map(AlterableConfig::name)).requireNone();
+        operations.stream()
+                .filter(one -> one.configOperation() != OpType.DELETE.id())
+                .forEach(one -> requireValue(one.name(), one.value(), Errors.INVALID_REQUEST));
         for (AlterableConfig one : operations) {
-            TopicSetting setting = find(one.name(), all);
             switch (OpType.forId(one.configOperation())) {
-                case SET -> chosen.put(one.name(), required(one.name(), one.value()));
+                case SET -> chosen.put(one.name(), one.value());
                 case DELETE -> chosen.remove(one.name());
-                case APPEND, SUBTRACT -> chosen.put(one.name(), editedList(chosen, one, setting));
+                case APPEND, SUBTRACT ->
+                        chosen.put(one.name(), editedList(chosen, one, find(one.name(), all)));
                 case null ->
                         throw Errors.INVALID_REQUEST.exception(
                                 "the operation on a setting is unknown");
@@ -120,7 +122,7 @@ final class TopicConfig {
         }
         List<String> items =
                 new ArrayList<>(items(chosen.getOrDefault(edit.name(), setting.defaultValue())));
-        List<String> named = items(required(edit.name(), edit.value()));
+        List<String> named = items(edit.value());
         if (edit.configOperation() == OpType.APPEND.id()) {
             items.addAll(named);
         } else {
@@ -136,10 +138,9 @@ final class TopicConfig {
                 .toList();
     }
 
-    private static String required(String name, @Nullable String value) {
+    private static void requireValue(String name, @Nullable String value, Errors error) {
         if (value == null) {
-            throw Errors.INVALID_CONFIG.exception("%s needs a value".formatted(LogText.of(name)));
+            throw error.exception("%s needs a value".formatted(LogText.of(name)));
         }
-        return value;
     }
 }

@@ -1,11 +1,11 @@
 package proglog.kafka;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -39,12 +39,13 @@ record TopicsApi(Topics topics, int usualPartitions) {
     CreateTopicsResponseData create(CreateTopicsRequestData request, Caller caller) {
         CreateTopicsResponseData answer = new CreateTopicsResponseData();
         Deadline leaders = forLeaders(request.timeoutMs());
+        var repeats = new Repeats<>("topic", request.topics().stream().map(CreatableTopic::name));
         for (CreatableTopic topic : request.topics()) {
             CreatableTopicResult result = new CreatableTopicResult().setName(topic.name());
             ApiError error =
                     TopicConfig.attempt(() -> {
                         caller.requireOnTopic(topic.name(), Action.MANAGE);
-                        requireOnce(request.topics().findAll(topic.name()).size());
+                        repeats.requireOnce(topic.name());
                         create(topic, request.validateOnly(), leaders, result);
                     });
             if (answer.topics().find(topic.name()) == null) {
@@ -62,9 +63,22 @@ record TopicsApi(Topics topics, int usualPartitions) {
         return Deadline.after(Duration.ofMillis(timeoutMillis / 2)).atMost(Limits.PATIENCE);
     }
 
-    private static void requireOnce(int times) {
-        if (times > 1) {
-            throw Errors.INVALID_REQUEST.exception("the request names the topic twice");
+    static void requireName(String topic) {
+        if (!Topics.isName(topic)) {
+            throw Errors.INVALID_TOPIC_EXCEPTION.exception(
+                    "name a topic with 1 to 249 letters, digits, dots, hyphens and underscores");
+        }
+    }
+
+    // Applications create their topics at every start and ignore only this error, so it comes
+    // first.
+    // Whether a topic that was created on first use can be adopted is decided later.
+    private void requireNew(String topic) {
+        topics.refresh(Deadline.never());
+        if (topics.partitions(topic).stream().anyMatch(log -> !log.getIsImplicit())) {
+            throw Errors.TOPIC_ALREADY_EXISTS.exception(
+                    "there is a topic '%s' already; choose another name, or delete it first"
+                            .formatted(topic));
         }
     }
 
@@ -73,10 +87,8 @@ record TopicsApi(Topics topics, int usualPartitions) {
             boolean onlyChecks,
             Deadline leaders,
             CreatableTopicResult result) {
-        if (!Topics.isName(topic.name())) {
-            throw Errors.INVALID_TOPIC_EXCEPTION.exception(
-                    "use 1 to 249 letters, digits, dots, hyphens and underscores");
-        }
+        requireName(topic.name());
+        requireNew(topic.name());
         requireNoAssignments(topic.assignments());
         int nodes = topics.brokers().size();
         if (topic.replicationFactor() != NOT_SET
@@ -85,12 +97,11 @@ record TopicsApi(Topics topics, int usualPartitions) {
                     "the cluster has %s nodes; leave the replication factor out".formatted(nodes));
         }
         int partitions = topic.numPartitions() == NOT_SET ? usualPartitions : topic.numPartitions();
-        Map<String, String> settings =
-                TopicConfig.read(topic.configs(), one -> one.name(), one -> one.value());
+        Map<String, String> settings = TopicConfig.read(topic.configs());
         LogState first = add(topic.name(), 0, partitions, settings, onlyChecks, leaders);
         result.setNumPartitions(partitions)
                 .setReplicationFactor((short) Math.min(3, nodes))
-                .setTopicId(onlyChecks ? Uuid.ZERO_UUID : MetadataApi.id(List.of(first)))
+                .setTopicId(MetadataApi.id(List.of(first)))
                 .setConfigs(topics.settings(first).stream().map(TopicConfig::created).toList());
     }
 
@@ -109,9 +120,10 @@ record TopicsApi(Topics topics, int usualPartitions) {
             boolean onlyChecks,
             Deadline leaders) {
         if (to <= from || to > MAX_PARTITIONS) {
-            throw Errors.INVALID_PARTITIONS.exception(
-                    "the topic has %s partitions, and the new count must be %s to %s"
-                            .formatted(from, from + 1, MAX_PARTITIONS));
+            throw (to <= from ? Errors.INVALID_PARTITIONS : Errors.POLICY_VIOLATION)
+                    .exception(
+                            "the topic has %s partitions, and the new count must be %s to %s"
+                                    .formatted(from, from + 1, MAX_PARTITIONS));
         }
         return onlyChecks
                 ? topics.check(topic, from, to, settings)
@@ -121,11 +133,13 @@ record TopicsApi(Topics topics, int usualPartitions) {
     CreatePartitionsResponseData grow(CreatePartitionsRequestData request, Caller caller) {
         CreatePartitionsResponseData answer = new CreatePartitionsResponseData();
         Deadline leaders = forLeaders(request.timeoutMs());
+        var repeats =
+                new Repeats<>("topic", request.topics().stream().map(CreatePartitionsTopic::name));
         for (CreatePartitionsTopic topic : request.topics()) {
             ApiError error =
                     KafkaErrors.ofTopic(() -> {
+                        repeats.requireOnce(topic.name());
                         int before = managed(topics, topic.name(), caller).size();
-                        requireOnce(request.topics().findAll(topic.name()).size());
                         requireNoAssignments(topic.assignments());
                         var _ =
                                 add(
@@ -160,13 +174,15 @@ record TopicsApi(Topics topics, int usualPartitions) {
     DeleteTopicsResponseData delete(DeleteTopicsRequestData request, Caller caller) {
         DeleteTopicsResponseData answer = new DeleteTopicsResponseData();
         // Versions before 6 have only the names.
-        Set<DeleteTopicState> asked = new LinkedHashSet<>(request.topics());
+        List<DeleteTopicState> asked = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> asked.add(new DeleteTopicState().setName(name)));
-        for (DeleteTopicState topic : asked) {
+        var repeats = new Repeats<>("topic", asked.stream());
+        for (DeleteTopicState topic : new LinkedHashSet<>(asked)) {
             var result =
                     new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId());
             ApiError error =
                     KafkaErrors.ofTopic(() -> {
+                        repeats.requireOnce(topic);
                         List<LogState> logs = toDelete(topic, caller);
                         result.setName(logs.getFirst().getName()).setTopicId(MetadataApi.id(logs));
                         topics.delete(logs.getFirst());

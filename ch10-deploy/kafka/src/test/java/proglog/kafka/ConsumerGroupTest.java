@@ -91,6 +91,27 @@ final class ConsumerGroupTest {
     }
 
     @Test
+    void breaksATieOfAssignorsAsKafkaDoes() {
+        var a = enter("a", "range", "sticky");
+        var _ = enter("b", "sticky", "range");
+        pass(ConsumerGroup.GATHERING);
+
+        assertThat(a.resultNow().protocolName()).isEqualTo("sticky");
+    }
+
+    @Test
+    void showsThePreviousAssignmentUntilAGenerationEndsWithoutOne() {
+        settleTwo();
+        var _ = rejoin("a", "range");
+        var _ = rejoin("b", "range");
+        assertThat(group.generation().getMembers(1).getAssignment().toStringUtf8())
+                .isEqualTo("b's");
+
+        var _ = enter("c", "range");
+        assertThat(group.generation().getMembers(1).getAssignment()).isEmpty();
+    }
+
+    @Test
     void givesNoShareBeforeItIsStored() {
         var _ = enter("a", "range");
         pass(ConsumerGroup.GATHERING);
@@ -164,8 +185,12 @@ final class ConsumerGroupTest {
 
     @Test
     void isInUseUntilAnInvitationHasEnded() {
-        group.invite(member("a"), "consumer", Set.of("range"), now);
-        pass(SESSION - 1);
+        group.invite(
+                member("a").toBuilder().setSessionMillis(4 * SESSION).build(),
+                "consumer",
+                Set.of("range"),
+                now);
+        pass(4 * SESSION - 1);
         assertThat(group.isUnused()).isFalse();
 
         pass(1001);
@@ -238,6 +263,7 @@ final class ConsumerGroupTest {
         assertRefused(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("", -1, now));
         group.leave("a", now);
         group.leave("b", now);
+        group.tick(now);
 
         group.requireMayCommit("", -1, now);
         assertThat(group.takeUnstored().orElseThrow().getMembersList()).isEmpty();
@@ -257,6 +283,7 @@ final class ConsumerGroupTest {
         var first = enter("a", "cooperative-sticky");
         var retry = rejoin("a", "cooperative-sticky");
         group.leave("a", now);
+        group.tick(now);
         assertThat(group.isUnused()).isTrue();
         var rewound = enter("b", "cooperative-sticky");
         group.rewind(now);

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
+import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import proglog.named.ScriptedGroups;
@@ -159,6 +162,38 @@ final class CoordinatorTest {
         log.elect(true);
 
         assertThat(check("b", joined.resultNow().memberId())).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void doesNotKnowAMemberByAnInstanceIdThatNobodyHas() {
+        assertThat(check("stranger", "a.1")).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void beginsNoGenerationBetweenTheMembersThatLeaveTogether() {
+        var joined = join("b", "b.1", "refunds", 9);
+        var both =
+                Stream.of("a", "b")
+                        .map(one -> new MemberIdentity().setGroupInstanceId(one))
+                        .toList();
+
+        var _ = coordinator.with(led -> GroupsApi.leave(led, GROUP, both));
+
+        assertThat(error(joined)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+        assertThat(group().state()).isEqualTo(ConsumerGroup.State.EMPTY);
+    }
+
+    @Test
+    void rejectsASyncThatNamesAnotherProtocol() {
+        var request = new SyncGroupRequestData().setMemberId("a.1").setGenerationId(5);
+        GroupsApi.requireProtocol(group(), request.setProtocolName("range"), 0);
+
+        assertThat(
+                        KafkaErrors.ofGroup(() ->
+                                        GroupsApi.requireProtocol(
+                                                group(), request.setProtocolName("sticky"), 0))
+                                .error())
+                .isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
     }
 
     @Test

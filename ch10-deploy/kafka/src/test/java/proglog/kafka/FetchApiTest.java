@@ -216,7 +216,7 @@ final class FetchApiTest {
 
     @Test
     void knowsNoFetchSession() {
-        client.send(request(from("orders", 1)).setSessionId(7).setSessionEpoch(1), VERSION);
+        client.send(request(from("orders", 1)).setSessionEpoch(1), VERSION);
 
         assertThat(((FetchResponseData) client.receive()).errorCode())
                 .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND.code());

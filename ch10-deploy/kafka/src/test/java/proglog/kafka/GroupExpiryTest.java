@@ -38,6 +38,15 @@ final class GroupExpiryTest {
     }
 
     @Test
+    void keepsAGroupLongerIfACommitAsksForThat() {
+        Commit kept = COMMIT.toBuilder().setRetentionMillis(30 * DAY).build();
+        Group group = GroupExpiry.dated(Group.newBuilder().putCommits(1, kept), DAY);
+
+        assertThat(due(group, 31 * DAY - 1)).isEmpty();
+        assertThat(due(group, 31 * DAY)).isPresent();
+    }
+
+    @Test
     void countsFromNowForWhatAnEarlierVersionHasStored() {
         Group old =
                 Group.newBuilder()
