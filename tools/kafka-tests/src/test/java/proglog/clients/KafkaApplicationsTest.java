@@ -53,28 +53,12 @@ final class KafkaApplicationsTest {
     void up(@TempDir Path scratch) throws Exception {
         directory = scratch;
         cluster = new LocalCluster(directory);
-        classPath = download();
+        classPath = cluster.downloadKafka();
         cluster.proglog("up");
         clientSettings = Files.readString(cluster.file("client.properties"));
         Properties settings = Utils.loadProps(cluster.file("client.properties").toString());
         servers = settings.getProperty("bootstrap.servers");
         proglog = Clients.connect(settings);
-    }
-
-    private String download() throws Exception {
-        Path jars = directory.resolve("jars.txt");
-        cluster.start(
-                        "",
-                        List.of(
-                                "../../mvnw",
-                                "-B",
-                                "-q",
-                                "-f",
-                                "applications/pom.xml",
-                                "dependency:build-classpath",
-                                "-Dmdep.outputFile=" + jars))
-                .result();
-        return Files.readString(jars);
     }
 
     @AfterAll
@@ -88,9 +72,7 @@ final class KafkaApplicationsTest {
 
     /// Starts `main` with `arguments`, and then the path of a file with `settings`.
     private Program start(String main, String settings, String... arguments) throws IOException {
-        List<String> command = Program.java("", main, arguments);
-        command.set(command.indexOf("-cp") + 1, classPath);
-        command.add(1, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
+        List<String> command = Program.kafka(classPath, main, arguments);
         command.add(
                 Files.writeString(
                                 Files.createTempFile(directory, "program", ".properties"), settings)

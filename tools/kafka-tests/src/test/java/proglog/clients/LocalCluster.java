@@ -1,15 +1,17 @@
 package proglog.clients;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import proglog.cli.FreePorts;
 
 /// The place of a cluster of `./proglog up`, and of the programs that use it. Immutable.
-final class LocalCluster {
+public final class LocalCluster {
 
     static final String PROGLOG = Path.of("../../proglog").toAbsolutePath().toString();
 
@@ -17,8 +19,14 @@ final class LocalCluster {
     private final Map<String, String> environment;
 
     LocalCluster(Path directory) {
+        this(directory, Map.of());
+    }
+
+    /// @param variables further environment variables of `./proglog up`
+    public LocalCluster(Path directory, Map<String, String> variables) {
         this.directory = directory;
-        this.environment =
+        this.environment = new HashMap<>(variables);
+        environment.putAll(
                 Map.of(
                         "JAVA_HOME",
                         System.getProperty("java.home"),
@@ -31,23 +39,40 @@ final class LocalCluster {
                         "-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m"
                                 + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
                         "NODE_PATH",
-                        directory.resolve("node_modules").toString());
+                        directory.resolve("node_modules").toString()));
     }
 
     /// A file that `up` has written.
-    Path file(String name) {
+    public Path file(String name) {
         return directory.resolve("cluster", name);
     }
 
-    Program start(String input, List<String> command) throws IOException {
+    public Program start(String input, List<String> command) throws IOException {
         return Program.start(directory, environment, input, command);
     }
 
     /// Runs `./proglog`, and returns its output.
-    String proglog(String... arguments) throws IOException, InterruptedException {
+    public String proglog(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.addFirst(PROGLOG);
         return start("", command).result();
+    }
+
+    /// Downloads Kafka's broker and applications, and returns their class path.
+    public String downloadKafka() throws IOException, InterruptedException {
+        Path jars = directory.resolve("jars.txt");
+        start(
+                        "",
+                        List.of(
+                                "../../mvnw",
+                                "-B",
+                                "-q",
+                                "-f",
+                                "applications/pom.xml",
+                                "dependency:build-classpath",
+                                "-Dmdep.outputFile=" + jars))
+                .result();
+        return Files.readString(jars);
     }
 
     /// The number of the node that leads `log`.

@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import proglog.JavaCommand;
 
 /// A program that runs beside a test, with its output in files. For one thread only.
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -54,9 +54,17 @@ final class Program implements AutoCloseable {
         return command;
     }
 
+    /// The command for the class `main` of Kafka's `classPath`, which logs only warnings.
+    public static List<String> kafka(String classPath, String main, String... arguments) {
+        List<String> command = java("", main, arguments);
+        command.set(command.indexOf("-cp") + 1, classPath);
+        command.add(1, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
+        return command;
+    }
+
     /// Waits until `condition` holds. If the program ends or the time runs out first, it fails with
     /// the program's warnings.
-    void await(Callable<Boolean> condition) throws Exception {
+    public void await(Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         while (!condition.call()) {
             if (process.waitFor(POLL_PERIOD) || System.nanoTime() - start > PATIENCE.toNanos()) {
@@ -97,7 +105,7 @@ final class Program implements AutoCloseable {
     }
 
     /// Waits until it has ended well, and returns its standard output.
-    String result() throws InterruptedException {
+    public String result() throws InterruptedException {
         try {
             assertThat(exitCode()).as(() -> printed() + complained()).isZero();
             return printed();

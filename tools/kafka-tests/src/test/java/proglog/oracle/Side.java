@@ -1,0 +1,89 @@
+package proglog.oracle;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Message;
+
+/// One broker as one story sees it. For one thread only.
+///
+/// Each broker invents its own ids for topics and members. The story knows only aliases, such as
+/// `ann#2` for the second id that the member ann got, and a side translates in both directions.
+final class Side implements AutoCloseable {
+
+    private static final Pattern MEMBER_ID = Pattern.compile("([a-z]+)-.+");
+    private static final List<String> ID_FIELDS = List.of("topicId", "memberId", "leader");
+
+    private final int port;
+    private final List<Connection> connections = new ArrayList<>();
+    private final Map<Object, Object> aliases = new HashMap<>();
+    private final Map<Object, Object> ids = new HashMap<>();
+    private final Map<String, Integer> idCounts = new HashMap<>();
+
+    Side(int port) {
+        this.port = port;
+    }
+
+    /// The connection for the requests that get their responses at once.
+    Connection shared() {
+        return connections.isEmpty() ? connect("story") : connections.getFirst();
+    }
+
+    Connection connect(String client) {
+        connections.add(Connection.open(port, client));
+        return connections.getLast();
+    }
+
+    void send(Connection connection, ApiMessage request, int version) {
+        ApiMessage own = (ApiMessage) request.duplicate();
+        replaceIds(
+                own,
+                (alias, _) -> {
+                    aliases.putIfAbsent(
+                            alias, alias); // a response may repeat an id that was made up
+                    return ids.getOrDefault(alias, alias);
+                });
+        connection.send(own, version);
+    }
+
+    ApiMessage receive(Connection connection) {
+        ApiMessage response = connection.receive();
+        replaceIds(response, (id, part) -> aliases.computeIfAbsent(id, _ -> newAlias(id, part)));
+        return response;
+    }
+
+    private Object newAlias(Object id, Message part) {
+        Object alias = id;
+        Matcher member = MEMBER_ID.matcher(id.toString());
+        if (id instanceof Uuid && !id.equals(Uuid.ZERO_UUID)) {
+            String topic = String.valueOf(Fields.of(part).get("name"));
+            alias = new Uuid(topic.hashCode(), idCounts.merge(topic, 1, Integer::sum));
+        } else if (member.matches()) {
+            alias = member.group(1) + "#" + idCounts.merge(member.group(1), 1, Integer::sum);
+        }
+        ids.put(alias, id);
+        return alias;
+    }
+
+    private static void replaceIds(Message message, BiFunction<Object, Message, Object> by) {
+        for (Message part : Fields.parts(message).toList()) {
+            Fields.of(part)
+                    .forEach((name, value) -> {
+                        if (ID_FIELDS.contains(name)) {
+                            Fields.set(part, name, by.apply(value, part));
+                        }
+                    });
+        }
+    }
+
+    @Override
+    public void close() {
+        connections.forEach(Connection::close);
+    }
+}
