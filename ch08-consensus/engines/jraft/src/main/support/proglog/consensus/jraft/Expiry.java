@@ -33,6 +33,7 @@ final class Expiry {
     private static final Logger logger = LoggerFactory.getLogger(Expiry.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final int RESTING_PERIODS = 10;
+    private static final int ROLL_BYTES = 64 * 1024;
     private static final Duration LONG_AGE = Duration.ofMinutes(10);
 
     private final RaftLog log;
@@ -136,6 +137,9 @@ final class Expiry {
         next = log.nextIndex();
         try {
             long waiting = deleteOld();
+            if (room.isShort() && settings.isOversize(log.segments().getLast().bytes())) {
+                var _ = room.makeRoom(ROLL_BYTES); // only a sealed segment can be cut
+            }
             log.rollIfOverdue(); // last: on a full disk it fails
             boolean isQuietForLong = quietChecks >= patience.getAsLong() && log.nextOffset() > 0;
             if (isQuietForLong || (quietChecks >= 1 && waiting >= next)) {

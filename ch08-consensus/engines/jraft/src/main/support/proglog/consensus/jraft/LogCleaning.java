@@ -162,16 +162,33 @@ public final class LogCleaning {
         private boolean isStale(Path snapshot, boolean isCompacted, long firstIndex)
                 throws IOException {
             Path linked = snapshot.resolve(SealedStore.NAME);
-            if (!isCompacted || !Files.exists(linked)) {
-                return isCompacted != Files.exists(linked);
+            if (isCompacted != Files.exists(linked)) {
+                return true;
             }
             try {
+                if (!isCompacted) {
+                    return keepsACutSegment(snapshot, firstIndex);
+                }
                 return !Files.isSameFile(linked, log.front().file())
                         || StoreName.in(snapshot).stream()
                                 .anyMatch(store -> store.base() < firstIndex);
             } catch (NoSuchFileException _) { // a new snapshot has replaced it
                 return false;
             }
+        }
+
+        // The snapshot could not take the copy of that segment, because the two do not share their
+        // files, as in a directory that was copied without its hard links.
+        private boolean keepsACutSegment(Path snapshot, long firstIndex) throws IOException {
+            for (StoreName store : StoreName.in(snapshot)) {
+                if (store.base() < firstIndex
+                        && log.retention()
+                                .settings()
+                                .isOversize(Files.size(snapshot.resolve(store.name())))) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 }

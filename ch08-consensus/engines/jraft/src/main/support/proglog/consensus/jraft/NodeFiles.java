@@ -83,13 +83,19 @@ public record NodeFiles(Path directory) {
                         .orElseThrow(
                                 () -> new IOException(directory + " holds no snapshot to copy"));
         List<String> names = new ArrayList<>();
-        // In order: retention deletes the oldest first, so it fails a link rather than leave a gap.
-        for (Path file : list(last).stream().sorted().toList()) {
-            String name = String.valueOf(file.getFileName());
-            if (!name.endsWith(".tmp")) { // JRaft's list of files, while it is being replaced
-                Files.createLink(target.resolve(name), file);
-                names.add(name);
+        SnapshotLinks.REPLACING.lock();
+        try {
+            // In order: retention deletes the oldest first, so it fails a link rather than leave a
+            // gap.
+            for (Path file : list(last).stream().sorted().toList()) {
+                String name = String.valueOf(file.getFileName());
+                if (!name.endsWith(".tmp")) { // JRaft's list of files, while it is being replaced
+                    Files.createLink(target.resolve(name), file);
+                    names.add(name);
+                }
             }
+        } finally {
+            SnapshotLinks.REPLACING.unlock();
         }
         return names;
     }

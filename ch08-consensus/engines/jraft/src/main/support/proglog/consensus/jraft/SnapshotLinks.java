@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -23,6 +24,10 @@ import proglog.storage.SealedStore;
 /// A link keeps a segment on the disk after retention has deleted it. A snapshot needs no more of
 /// the log than the log has, so the link is deleted, too, unless a follower is fetching it.
 final class SnapshotLinks {
+
+    /// Held while a snapshot has neither a cut segment nor its copy, and while a backup lists a
+    /// snapshot. A backup knows only the node's directory, so all logs share this lock.
+    static final ReentrantLock REPLACING = new ReentrantLock();
 
     private final Path snapshots;
     private final Consumer<CorruptLogException> onDamage;
@@ -41,12 +46,21 @@ final class SnapshotLinks {
     SnapshotTransfer beginTransfer(Path folder, LocalSnapshotMetaTable table) {
         changing.lock();
         try {
+            addStores(folder, table);
             removeMissing(folder, table);
             SnapshotTransfer transfer = new SnapshotTransfer(folder, table, onDamage);
             transfers.add(transfer);
             return transfer;
         } finally {
             changing.unlock();
+        }
+    }
+
+    // The copy of a cut segment may have been linked since JRaft read `table`.
+    private static void addStores(Path folder, LocalSnapshotMetaTable table) {
+        String[] names = Objects.requireNonNullElse(folder.toFile().list(), new String[0]);
+        for (StoreName store : StoreName.among(List.of(names))) {
+            table.addFile(store.name(), LocalFileMeta.getDefaultInstance());
         }
     }
 
@@ -135,8 +149,16 @@ final class SnapshotLinks {
                         folder.resolve(stores.get(1).name()), log.resolve(stores.get(1).name()))) {
             return; // the snapshot has the segments of another node
         }
-        unlink(folder, stores.get(1).base());
-        String tail = stores.getFirst().name();
+        REPLACING.lock();
+        try {
+            unlink(folder, stores.get(1).base());
+            link(folder, log, stores.getFirst().name());
+        } finally {
+            REPLACING.unlock();
+        }
+    }
+
+    private static void link(Path folder, Path log, String tail) throws IOException {
         LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
         String list = folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();
         if (Files.exists(Path.of(list)) && table.loadFromFile(list)) {

@@ -3,6 +3,10 @@ package proglog.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,11 +145,23 @@ final class RetentionTest {
             assertThat(log.firstIndex()).isEqualTo(1);
 
             expire(log);
-            new SnapshotLinks(directory.resolve("snapshots"), _ -> {}).unlinkBefore(31);
+            var listedBefore = new LocalSnapshotMetaTable(new RaftOptions());
+            StoreName.in(snapshot)
+                    .forEach(store ->
+                            listedBefore.addFile(store.name(), LocalFileMeta.getDefaultInstance()));
+            listedBefore.setMeta(
+                    SnapshotMeta.newBuilder()
+                            .setLastIncludedIndex(41)
+                            .setLastIncludedTerm(1)
+                            .build());
+            var links = new SnapshotLinks(directory.resolve("snapshots"), _ -> {});
+            links.unlinkBefore(31);
+            var _ = links.beginTransfer(snapshot, listedBefore);
 
             assertThat(log.firstIndex()).isEqualTo(31);
             assertThat(log.read(31).firstOffset()).isEqualTo(30);
             assertThat(StoreName.in(snapshot)).map(StoreName::base).containsExactly(31L, 41L);
+            assertThat(StoreName.among(listedBefore.listFiles())).isEqualTo(StoreName.in(snapshot));
         }
     }
 
