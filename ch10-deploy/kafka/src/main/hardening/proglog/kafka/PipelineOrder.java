@@ -3,7 +3,12 @@ package proglog.kafka;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 import proglog.named.FirstBatches;
 import proglog.named.Partition;
 import proglog.named.Stamp;
@@ -28,10 +33,12 @@ final class PipelineOrder {
     final class Place {
 
         private final Optional<Stamp> stamp;
+        private final int records;
         private final Key key;
 
-        private Place(String topic, int partition, Optional<Stamp> stamp) {
+        private Place(String topic, int partition, Optional<Stamp> stamp, int records) {
             this.stamp = stamp;
+            this.records = records;
             this.key = new Key(topic, partition, stamp.map(Stamp::producer).orElse(-1L));
         }
 
@@ -50,15 +57,31 @@ final class PipelineOrder {
             first.remove(key);
         }
 
+        /// Notes `error`. Kafka's Java client splits a batch of several records that is too large,
+        /// and sends the parts again.
         void failed(Errors error) {
-            if (OURS.contains(error)) {
+            boolean isSplit = error == Errors.MESSAGE_TOO_LARGE && records > 1;
+            if (OURS.contains(error) || isSplit) {
                 stamp.ifPresent(batch -> first.failed(key, batch));
             }
         }
     }
 
-    /// @param stamp empty unless the batch is of an idempotent producer
-    Place of(String topic, int partition, Optional<Stamp> stamp) {
-        return new Place(topic, partition, stamp);
+    /// The place of what a producer has `sent`, which may be invalid.
+    Place of(String topic, int partition, @Nullable BaseRecords sent) {
+        try {
+            if (sent instanceof MemoryRecords records
+                    && records.firstBatch() instanceof DefaultRecordBatch batch
+                    && batch.sizeInBytes() >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD
+                    && batch.hasProducerId()) {
+                var stamp =
+                        new Stamp(
+                                batch.producerId(), batch.producerEpoch(), batch.baseSequence(), 0);
+                return new Place(topic, partition, Optional.of(stamp), batch.countOrNull());
+            }
+        } catch (CorruptRecordException _) {
+            // the validation rejects it
+        }
+        return new Place(topic, partition, Optional.empty(), 0);
     }
 }

@@ -86,12 +86,7 @@ final class ProduceApi {
                                 new PartitionProduceResponse()
                                         .setIndex(sent.index())
                                         .setBaseOffset(-1),
-                                connection
-                                        .order()
-                                        .of(
-                                                name,
-                                                sent.index(),
-                                                ProducedBatch.stamp(sent.records())));
+                                connection.order().of(name, sent.index(), sent.records()));
                 ofTopic.partitionResponses().add(result.response());
                 var _ =
                         result.attempt(() -> {

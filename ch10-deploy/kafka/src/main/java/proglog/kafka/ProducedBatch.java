@@ -1,8 +1,5 @@
 package proglog.kafka;
 
-import org.apache.kafka.common.errors.CorruptRecordException;
-import proglog.named.Stamp;
-import java.util.Optional;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 import org.apache.kafka.common.errors.ApiException;
@@ -62,25 +59,6 @@ final class ProducedBatch {
                             .formatted(Limits.BATCH_BYTES));
         }
         return new ProducedBatch(records.buffer(), batch.isCompressed());
-    }
-
-    /// The stamp of what an idempotent producer has `sent`, which may be invalid.
-    static Optional<Stamp> stamp(@Nullable BaseRecords sent) {
-        try {
-            return sent instanceof MemoryRecords records
-                            && records.firstBatch() instanceof DefaultRecordBatch batch
-                            && batch.sizeInBytes() >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD
-                            && batch.hasProducerId()
-                    ? Optional.of(
-                            new Stamp(
-                                    batch.producerId(),
-                                    batch.producerEpoch(),
-                                    batch.baseSequence(),
-                                    0))
-                    : Optional.empty();
-        } catch (CorruptRecordException _) {
-            return Optional.empty();
-        }
     }
 
     /// The batch, whose records may be read once [#validate] has checked their lengths.

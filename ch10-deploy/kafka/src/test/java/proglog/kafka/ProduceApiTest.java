@@ -7,11 +7,9 @@ import proglog.OffsetRange;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.ByteBuf;
 import proglog.LogUnavailableException;
-import proglog.named.Stamp;
 import java.util.stream.Stream;
 import java.util.stream.LongStream;
 import java.util.stream.IntStream;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -203,6 +201,29 @@ final class ProduceApiTest {
     }
 
     @Test
+    void aBatchDoesNotOvertakeAFirstBatchThatItsProducerWillSplit() {
+        long producer = newProducer(null, Action.PRODUCE);
+        var half = new SimpleRecord(new byte[1000]);
+        var large =
+                MemoryRecords.withIdempotentRecords(
+                        Compression.NONE, producer, (short) 0, 0, half, half);
+
+        try (var pipelined = new EmbeddedClient(Action.PRODUCE, this::handle)) {
+            pipelined.send(request(large, "orders"), VERSION);
+            IntStream.of(2, 0, 1, 2)
+                    .forEach(sequence -> pipelined.send(order(producer, 0, sequence), VERSION));
+
+            assertThat(Stream.generate(() -> error(results(pipelined).getFirst())).limit(5))
+                    .containsExactly(
+                            Errors.MESSAGE_TOO_LARGE,
+                            Errors.NOT_ENOUGH_REPLICAS,
+                            Errors.NONE,
+                            Errors.NONE,
+                            Errors.NONE);
+        }
+    }
+
+    @Test
     void aBatchDoesNotOvertakeAFirstBatchThatTheNodeHasFailed() {
         long producer = newProducer(null, Action.PRODUCE);
         RequestHandler afterAnElection =
@@ -210,7 +231,11 @@ final class ProduceApiTest {
                     if (sent++ == 0) {
                         connection
                                 .order()
-                                .of("orders", 0, Optional.of(new Stamp(producer, (short) 0, 0, 0)))
+                                .of(
+                                        "orders",
+                                        0,
+                                        MemoryRecords.withIdempotentRecords(
+                                                Compression.NONE, producer, (short) 0, 0, KEYLESS))
                                 .failed(Errors.NOT_LEADER_OR_FOLLOWER);
                     }
                     handle(request, connection);
@@ -232,8 +257,7 @@ final class ProduceApiTest {
     @Test
     void aLeaderThatRejectsABatchNeitherDeniesLeadingNorGuessesAReason() {
         var response = new PartitionProduceResponse();
-        var result =
-                new ProduceResult(response, new PipelineOrder().of("orders", 0, Optional.empty()));
+        var result = new ProduceResult(response, new PipelineOrder().of("orders", 0, null));
 
         assertThat(
                         result.attempt(

@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.utils.Utils;
 import proglog.Background;
 
@@ -39,6 +42,8 @@ final class Story implements AutoCloseable {
     /// A request that has been sent to both brokers.
     private record Sent(
             ApiKeys api,
+            ApiMessage request,
+            int version,
             String text,
             Connection toKafka,
             Connection toNode,
@@ -172,7 +177,7 @@ final class Story implements AutoCloseable {
         }
         kafka.send(toKafka, request, version);
         node.send(toNode, request, version);
-        return new Sent(api, text, toKafka, toNode, then);
+        return new Sent(api, request, version, text, toKafka, toNode, then);
     }
 
     // Kafka decides which of the waiting requests must have their responses now.
@@ -198,12 +203,26 @@ final class Story implements AutoCloseable {
     private ApiMessage compare(Sent sent, String... ignored) {
         ApiMessage expected = kafka.receive(sent.toKafka);
         try {
-            note(sent, facts(expected).against(facts(node.receive(sent.toNode)), ignored));
+            note(sent, facts(expected).against(facts(ofNode(sent)), ignored));
         } catch (UncheckedIOException failure) {
             note(sent, List.of("Proglog gives no response: " + failure.getCause()));
             hasDiverged = true;
         }
         return expected;
+    }
+
+    // A batch that might overtake an earlier one gets one retry.
+    private ApiMessage ofNode(Sent sent) {
+        ApiMessage response = node.receive(sent.toNode);
+        if (response instanceof ProduceResponseData produced
+                && new ProduceResponse(produced)
+                        .errorCounts()
+                        .containsKey(Errors.NOT_ENOUGH_REPLICAS)
+                && differences.include("producers")) {
+            node.send(sent.toNode, sent.request, sent.version);
+            return node.receive(sent.toNode);
+        }
+        return response;
     }
 
     private Facts facts(ApiMessage response) {
