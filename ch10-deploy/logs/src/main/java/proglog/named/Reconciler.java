@@ -181,6 +181,7 @@ final class Reconciler {
                 NodeReport.newBuilder()
                         .setRoomBytes(node.disk().room())
                         .setFormat(LogFormat.OWN)
+                        .putAllKnownFormats(node.reports().formats())
                         .setMaxCopies(node.maxCopies())
                         .setIsStopping(isStopping)
                         .setIsOpening(node.opening().hasQueuedThreads())

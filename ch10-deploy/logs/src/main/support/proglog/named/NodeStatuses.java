@@ -122,6 +122,7 @@ final class NodeStatuses {
                         latest.put(node.name(), new Heard(report, askedNanos));
                         heardNanos.put(node.name(), System.nanoTime());
                         formats.put(node.name(), report.getFormat());
+                        report.getKnownFormatsMap().forEach(formats::putIfAbsent);
                         kafkaAddresses.put(node.name(), report.getKafkaAddr());
                         answer.complete(new Answer(Optional.of(report), Status.OK));
                     }
@@ -229,7 +230,14 @@ final class NodeStatuses {
                         .allMatch(name -> formats.getOrDefault(name, 0) >= format);
     }
 
-    /// The [LogFormat] that `node` has reported last; empty if it has not since this node's start.
+    /// The [LogFormat] of each node of the cluster, where it is known.
+    Map<String, Integer> formats() {
+        Map<String, Integer> known = new TreeMap<>(formats);
+        known.keySet().removeIf(name -> node(name).isEmpty());
+        return known;
+    }
+
+    /// The [LogFormat] that `node` has reported last, to this node or else to another one.
     Optional<Integer> format(String node) {
         return Optional.ofNullable(formats.get(node));
     }

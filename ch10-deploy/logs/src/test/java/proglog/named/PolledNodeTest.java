@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -93,6 +94,23 @@ final class PolledNodeTest {
         fail(statuses, Status.DEADLINE_EXCEEDED);
 
         assertThat(statuses.of("b")).isPresent();
+    }
+
+    @Test
+    void learnsTheFormatOfANodeThatIsDownFromAnotherNode() {
+        response =
+                reply -> {
+                    reply.onNext(
+                            NodeReport.newBuilder()
+                                    .setFormat(3)
+                                    .putAllKnownFormats(Map.of("b", 0, "down", 2))
+                                    .build());
+                    reply.onCompleted();
+                };
+        NodeStatuses statuses = statuses(Duration.ofHours(1));
+
+        assertThat(statuses.format("down")).contains(2);
+        assertThat(statuses.formats()).as("of the voters only").isEqualTo(Map.of("b", 3));
     }
 
     @Test
