@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +94,8 @@ final class DamagedEntryTest {
     private void damage(String name, String text) throws IOException {
         try (var stores =
                 Files.newDirectoryStream(folder.resolve("node-" + name + "/log"), "*.store")) {
-            Path store = stores.iterator().next();
+            Path store =
+                    StreamSupport.stream(stores.spliterator(), false).sorted().toList().getFirst();
             try (RandomAccessFile file = new RandomAccessFile(store.toFile(), "rw")) {
                 file.seek(Files.readString(store, StandardCharsets.ISO_8859_1).indexOf(text));
                 file.write('?');

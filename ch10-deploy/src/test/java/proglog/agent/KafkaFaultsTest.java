@@ -99,6 +99,9 @@ final class KafkaFaultsTest {
     void aStrictTopicAcknowledgesTheLargestBatchOnlyWithAllReplicas() throws Exception {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+            // The three nodes share one heap, and must not hold an election over 16 MiB.
+            List.of("a", "b", "c")
+                    .forEach(node -> agents.settings(node).put(Setting.ELECTION_TIMEOUT, "3s"));
             agents.startThree();
             try (Proglog root = agents.connect("root")) {
                 var settings = Map.of("min.insync.replicas", "3", "max.message.bytes", "16777216");
