@@ -202,13 +202,10 @@ public final class SegmentedLog implements CommitLog {
     public void cutFirstSegment(long offset) {
         state.change("truncation", segments::awaitDeletions);
         SegmentTail tail = segments.read(offset, segment -> SegmentTail.of(segment, offset));
-        if (tail.whole() != segments.all().getFirst() || tail.whole() == segments.active()) {
-            throw new IllegalArgumentException(
-                    "offset %s is not in a sealed first segment".formatted(offset));
-        }
+        SegmentTail.Replacing list = tail.requireFirstOf(segments);
         if (tail.first().firstOffset() > tail.whole().base()) {
             Segment copy = tail.copy(disk);
-            commits.exclusively(() -> segments.replaceFirst(copy));
+            commits.exclusively(() -> list.replaceFirst(copy));
             state.change("truncation", segments::awaitDeletions);
         }
     }
