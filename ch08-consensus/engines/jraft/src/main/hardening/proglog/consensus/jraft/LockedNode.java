@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
@@ -43,6 +44,7 @@ final class LockedNode extends NodeImpl {
     private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
     private volatile Configuration voters = new Configuration(); // any thread may replace it
 
+    private volatile boolean isStopping; // only ever becomes true
     private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
     private volatile AppliedPrefix applied = AppliedPrefix.NONE; // set once, by init
 
@@ -180,7 +182,23 @@ final class LockedNode extends NodeImpl {
         afterStop.run();
     }
 
+    // JRaft responds first, and releases its lock in the middle of the election that follows. If
+    // the node stops at that moment, the election finds its client closed.
+    @Override
+    public @Nullable Message handleTimeoutNowRequest(
+            TimeoutNowRequest request, RpcRequestClosure done) {
+        try {
+            return super.handleTimeoutNowRequest(request, done);
+        } catch (IllegalStateException failure) {
+            if (!isStopping) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
     private void stop() {
+        isStopping = true;
         shutdown(_ -> {});
         try {
             join();
