@@ -1,22 +1,21 @@
 package proglog.cli;
 
 import io.grpc.Channel;
-import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import proglog.Deadline;
-import proglog.cluster.v1.ClusterGrpc;
-import proglog.cluster.v1.Server;
-import proglog.cluster.v1.WatchServersRequest;
 import proglog.grpc.Reasons;
 import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
 import proglog.named.Topics;
+import proglog.v1.GetServersRequest;
+import proglog.v1.LogGrpc;
+import proglog.v1.Server;
 
 /// Finds out why a command has to wait for a cluster, with calls that every client may make.
 /// Thread-safe.
@@ -39,19 +38,12 @@ record ClusterDiagnosis(Channel cluster, Optional<String> log) {
     }
 
     private boolean hasLeader(Deadline deadline) {
-        try (Context.CancellableContext call = Context.current().withCancellation()) {
-            Context outer = call.attach();
-            try {
-                var views =
-                        ClusterGrpc.newBlockingStub(cluster)
-                                .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
-                                .watchServers(WatchServersRequest.getDefaultInstance());
-                return !views.hasNext()
-                        || views.next().getServersList().stream().anyMatch(Server::getIsLeader);
-            } finally {
-                call.detach(outer);
-            }
-        }
+        return LogGrpc.newBlockingStub(cluster)
+                .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
+                .getServers(GetServersRequest.getDefaultInstance())
+                .getServersList()
+                .stream()
+                .anyMatch(Server::getIsLeader);
     }
 
     private String partitions(String topic, Deadline deadline) {
