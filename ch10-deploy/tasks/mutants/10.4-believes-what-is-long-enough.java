@@ -1,9 +1,9 @@
 // caught by: BackupFileTest.withAnyByteChangedOrOneMoreItIsRefused
 // symptom: a backup was copied over a bad line; it was restored without a complaint, and some records read differently since
 // in: BackupFile
-private Content read(FileReader reader) throws IOException {
+public Content read(InputStream source, FileReader reader) throws IOException {
     try (DataInputStream in =
-            new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
+            new DataInputStream(new BufferedInputStream(source))) {
         requireVersion(in);
         int files = 0;
         long bytes = 0;

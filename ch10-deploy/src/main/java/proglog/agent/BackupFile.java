@@ -5,16 +5,13 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UTFDataFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipException;
 import proglog.Task;
-import proglog.storage.DurableFiles;
 
 /// A backup file. Immutable.
 ///
@@ -24,10 +21,7 @@ import proglog.storage.DurableFiles;
 /// ```
 ///
 /// The checksum, CRC32C as a long, covers everything before it.
-///
-/// @param path its name in messages
-/// @param opener opens its bytes, which may come from a pipe
-record BackupFile(Path path, BackupSource.Opener opener) {
+record BackupFile(Path path) implements BackupReader {
 
     static final int MAGIC = 0x504C424B; // PLBK
     static final int VERSION = 1;
@@ -35,10 +29,6 @@ record BackupFile(Path path, BackupSource.Opener opener) {
     static final int END = 0;
 
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9._]{0,99}";
-
-    BackupFile(Path path) {
-        this(path, () -> Files.newInputStream(path));
-    }
 
     /// The size of a backup.
     ///
@@ -53,38 +43,16 @@ record BackupFile(Path path, BackupSource.Opener opener) {
         }
     }
 
-    /// Gives each file to `check`; fails unless the backup is complete and its checksum matches.
-    Content verify(FileReader check) throws IOException {
-        return read(check);
+    /// Reads the whole file; fails unless it is complete and its checksum matches.
+    Content verify() throws IOException {
+        return read(Files.newInputStream(path), (_, size, content) -> content.skipNBytes(size));
     }
 
-    /// The same, and extracts the files into `folder` and syncs them.
-    void unpack(Path folder, FileReader check) throws IOException {
-        var _ =
-                read((name, size, content) -> {
-                    Path target = folder.resolve(name);
-                    try (OutputStream out =
-                            Files.newOutputStream(
-                                    target,
-                                    StandardOpenOption.CREATE_NEW,
-                                    StandardOpenOption.WRITE)) {
-                        check.read(name, size, new ObservedInput(content, size, out::write));
-                    }
-                    DurableFiles.sync(target);
-                });
-        DurableFiles.syncDirectory(folder);
-    }
-
-    interface FileReader {
-
-        /// Reads the `size` bytes of the file `name` from `content`.
-        void read(String name, long size, InputStream content) throws IOException;
-    }
-
+    @Override
     @Task("10.4")
-    private Content read(FileReader reader) throws IOException {
+    public Content read(InputStream source, FileReader reader) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (DataInputStream plain = new DataInputStream(new BufferedInputStream(opener.open()))) {
+        try (DataInputStream plain = new DataInputStream(new BufferedInputStream(source))) {
             DataInputStream in = new DataInputStream(new CheckedInputStream(plain, checksum));
             requireVersion(in);
             int files = 0;
@@ -123,7 +91,7 @@ record BackupFile(Path path, BackupSource.Opener opener) {
         }
     }
 
-    IOException damaged() {
+    private IOException damaged() {
         return new IOException("%s is damaged or not complete".formatted(path));
     }
 }

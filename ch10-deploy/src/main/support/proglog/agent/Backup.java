@@ -44,8 +44,7 @@ public final class Backup {
 
     /// The same for a file or a pipe.
     public static String verify(BackupSource source) throws IOException {
-        return "%s can be restored: it has %s"
-                .formatted(source.file().path(), BackupCheck.verify(source));
+        return "%s can be restored: it has %s".formatted(source.name(), BackupCheck.verify(source));
     }
 
     private static BackupFile.Content receive(Channel channel, BackupWriter writer)

@@ -1,5 +1,8 @@
 package proglog.agent;
 
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -8,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import proglog.FileFormat;
 
 /// Where a backup is read from: a file or a pipe, plain or compressed with gzip. It is read once,
@@ -16,7 +20,7 @@ public final class BackupSource {
 
     private static final int BUFFER_BYTES = 128 * 1024;
 
-    interface Opener {
+    private interface Opener {
         InputStream open() throws IOException;
     }
 
@@ -45,8 +49,30 @@ public final class BackupSource {
         return new BackupSource(name, bytes, progress);
     }
 
-    BackupFile file() {
-        return new BackupFile(name, this::decompressed);
+    Path name() {
+        return name;
+    }
+
+    /// Gives each file to `reader`; fails unless the backup is complete and its checksum matches.
+    void read(BackupReader.FileReader reader) throws IOException {
+        BackupFile file = new BackupFile(name);
+        if (BackupReader.class.isInstance(file)) {
+            var _ = BackupReader.class.cast(file).read(decompressed(), reader);
+            return;
+        }
+        // A reader's earlier answer to task 10.4 verifies only a plain file, in a pass of its own.
+        int files = file.verify().files();
+        try (var in = new DataInputStream(new BufferedInputStream(decompressed()))) {
+            in.skipNBytes(2L * Integer.BYTES); // magic and version
+            for (int i = 0; i < files; i++) {
+                in.skipNBytes(1);
+                reader.read(in.readUTF(), in.readLong(), in);
+            }
+        }
+    }
+
+    IOException damaged() {
+        return new IOException("%s is damaged or not complete".formatted(name));
     }
 
     private static InputStream open(Path file) throws IOException {
@@ -72,6 +98,9 @@ public final class BackupSource {
                 throw unreadable(format.get(), isGzip);
             }
             return content;
+        } catch (EOFException | ZipException _) { // at the beginning of a gzip file
+            in.close();
+            throw damaged();
         } catch (IOException failure) {
             in.close();
             throw failure;

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,21 +18,21 @@ import org.junit.jupiter.api.io.TempDir;
 /// A damaged or incomplete backup is rejected.
 final class BackupFileTest {
 
-    static final BackupFile.FileReader SKIP = (_, size, content) -> content.skipNBytes(size);
-
     @TempDir private Path folder;
 
     @Test
     @Tag("task-10.4")
     void restoresTheSameFiles() throws IOException {
-        Path file = write();
-        Path target = Files.createDirectory(folder.resolve("target"));
+        Map<String, String> files = new HashMap<>();
 
-        new BackupFile(file).unpack(target, SKIP);
+        BackupSource.of(write())
+                .read((name, size, content) ->
+                        files.put(
+                                name,
+                                new String(
+                                        content.readNBytes((int) size), StandardCharsets.UTF_8)));
 
-        assertThat(target.resolve("state")).hasContent("one");
-        assertThat(target.resolve("empty")).isEmptyFile();
-        assertThat(target.resolve("0.store")).hasContent("two three");
+        assertThat(files).isEqualTo(Map.of("state", "one", "empty", "", "0.store", "two three"));
     }
 
     @Test
@@ -41,7 +43,7 @@ final class BackupFileTest {
         for (int length = 0; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
 
-            assertThatThrownBy(() -> new BackupFile(file).verify(SKIP))
+            assertThatThrownBy(() -> new BackupFile(file).verify())
                     .hasMessage("%s is damaged or not complete", file);
         }
     }
@@ -56,11 +58,10 @@ final class BackupFileTest {
             changed[at] ^= 1;
             Files.write(file, changed);
 
-            assertThatThrownBy(() -> new BackupFile(file).verify(SKIP))
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> new BackupFile(file).verify()).isInstanceOf(IOException.class);
         }
         Files.write(file, Arrays.copyOf(whole, whole.length + 1));
-        assertThatThrownBy(() -> new BackupFile(file).verify(SKIP)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> new BackupFile(file).verify()).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -70,7 +71,7 @@ final class BackupFileTest {
         newer[7] = 2;
         Path file = Files.write(folder.resolve("newer"), newer);
 
-        assertThatThrownBy(() -> new BackupFile(file).verify(SKIP))
+        assertThatThrownBy(() -> new BackupFile(file).verify())
                 .hasMessage("%s is a backup of version 2, this program reads version 1", file);
     }
 

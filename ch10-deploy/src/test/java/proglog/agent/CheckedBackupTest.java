@@ -51,7 +51,7 @@ final class CheckedBackupTest {
         this.file = folder.resolve("x.backup");
         Unzipped.into(root, CheckedBackupTest.class, "backup-with-hole-9ac89fc7.zip");
         Path unpacked = Files.createDirectory(root.resolve("files"));
-        new BackupFile(root.resolve("hole.backup")).unpack(unpacked, BackupFileTest.SKIP);
+        var _ = BackupCheck.unpack(BackupSource.of(root.resolve("hole.backup")), unpacked);
         try (Stream<Path> files = Files.list(unpacked)) {
             for (Path one : files.toList()) {
                 sent.put(String.valueOf(one.getFileName()), Files.readAllBytes(one));
