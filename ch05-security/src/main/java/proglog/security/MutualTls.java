@@ -1,11 +1,11 @@
 package proglog.security;
 
-import io.netty.handler.ssl.SslHandler;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.NettySslContextChannelCredentials;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package proglog.agent;
 
-import proglog.logs.v1.Retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.loadbalance.Proglog;
+import proglog.logs.v1.Retention;
 
 /// What Kafka's clients keep when nodes stop, and what a node with little memory survives.
 @Tag("cluster")

@@ -1,12 +1,11 @@
 package proglog.kafka;
 
-import proglog.named.v1.LogState;
-import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -23,6 +22,7 @@ import proglog.consensus.ReplicatedLog;
 import proglog.named.KafkaBatch;
 import proglog.named.Partition;
 import proglog.named.Topics;
+import proglog.named.v1.LogState;
 import proglog.security.Action;
 
 /// Appends the batches of producers. Whatever `acks` is set to, an acknowledgement means that a

@@ -1,20 +1,16 @@
 package proglog.kafka;
 
-import proglog.security.TlsFiles;
-import proglog.security.MutualTls;
-import proglog.security.CertsCommand;
-import org.junit.jupiter.api.io.TempDir;
-import java.net.SocketAddress;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
-import io.netty.handler.ssl.SslHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
@@ -31,6 +27,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import proglog.Appender;
 import proglog.Batch;
 import proglog.Bytes;
@@ -39,7 +36,10 @@ import proglog.ConnectionSlots;
 import proglog.Deadline;
 import proglog.LogThrottle;
 import proglog.OffsetRange;
+import proglog.security.CertsCommand;
+import proglog.security.MutualTls;
 import proglog.security.Subject;
+import proglog.security.TlsFiles;
 
 /// The order of a connection's work, with handlers that the test supplies and without a socket.
 final class ConnectionTest {

@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import proglog.logs.v1.Envelope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +20,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.LogRecord;
+import proglog.logs.v1.Envelope;
 
 final class ProducedBatchTest {
 

@@ -1,13 +1,12 @@
 package proglog.named;
 
-import proglog.consensus.ConsensusStats.Role;
-import java.util.function.BooleanSupplier;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import proglog.CommitLog;
@@ -16,6 +15,7 @@ import proglog.Deadline;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.consensus.Consensus;
+import proglog.consensus.ConsensusStats.Role;
 import proglog.consensus.ReplicatedLog;
 import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
