@@ -1,9 +1,9 @@
 // caught by: BackupFileTest.withAnyByteChangedOrOneMoreItIsRefused
 // symptom: a backup was copied over a bad line; it was restored without a complaint, and some records read differently since
 // in: BackupFile
-public Content read(InputStream source, FileReader reader) throws IOException {
+private Content read(FileReader reader) throws IOException {
     try (DataInputStream in =
-            new DataInputStream(new BufferedInputStream(source))) {
+            new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
         requireVersion(in);
         int files = 0;
         long bytes = 0;

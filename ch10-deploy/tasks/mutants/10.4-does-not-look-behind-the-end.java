@@ -1,10 +1,10 @@
 // caught by: BackupFileTest.withAnyByteChangedOrOneMoreItIsRefused
 // symptom: two backups were written into one file by mistake; the restore took the older half and said that it was complete
 // in: BackupFile
-public Content read(InputStream source, FileReader reader) throws IOException {
+private Content read(FileReader reader) throws IOException {
     CRC32C checksum = new CRC32C();
     try (DataInputStream plain =
-            new DataInputStream(new BufferedInputStream(source))) {
+            new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
         DataInputStream in = new DataInputStream(new CheckedInputStream(plain, checksum));
         requireVersion(in);
         int files = 0;

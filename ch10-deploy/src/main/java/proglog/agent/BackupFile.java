@@ -4,7 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UTFDataFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,10 @@ import proglog.Task;
 /// ```
 ///
 /// The checksum, CRC32C as a long, covers everything before it.
-record BackupFile(Path path) implements BackupReader {
+///
+/// @param path its name in messages
+/// @param opener opens its bytes, which may come from a pipe
+record BackupFile(Path path, BackupSource.Opener opener) implements BackupReader {
 
     static final int MAGIC = 0x504C424B; // PLBK
     static final int VERSION = 1;
@@ -29,6 +31,10 @@ record BackupFile(Path path) implements BackupReader {
     static final int END = 0;
 
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9._]{0,99}";
+
+    BackupFile(Path path) {
+        this(path, () -> Files.newInputStream(path));
+    }
 
     /// The size of a backup.
     ///
@@ -45,14 +51,18 @@ record BackupFile(Path path) implements BackupReader {
 
     /// Reads the whole file; fails unless it is complete and its checksum matches.
     Content verify() throws IOException {
-        return read(Files.newInputStream(path), (_, size, content) -> content.skipNBytes(size));
+        return read((_, size, content) -> content.skipNBytes(size));
     }
 
     @Override
+    public Content readFrom(BackupSource.Opener source, FileReader reader) throws IOException {
+        return new BackupFile(path, source).read(reader);
+    }
+
     @Task("10.4")
-    public Content read(InputStream source, FileReader reader) throws IOException {
+    private Content read(FileReader reader) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (DataInputStream plain = new DataInputStream(new BufferedInputStream(source))) {
+        try (DataInputStream plain = new DataInputStream(new BufferedInputStream(opener.open()))) {
             DataInputStream in = new DataInputStream(new CheckedInputStream(plain, checksum));
             requireVersion(in);
             int files = 0;

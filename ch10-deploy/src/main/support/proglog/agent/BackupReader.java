@@ -14,7 +14,7 @@ interface BackupReader {
         void read(String name, long size, InputStream content) throws IOException;
     }
 
-    /// Gives each file in `source` to `reader`, and closes `source`. Fails unless the backup is
-    /// complete and its checksum matches.
-    BackupFile.Content read(InputStream source, FileReader reader) throws IOException;
+    /// Gives each file in `source` to `reader`. Fails unless the backup is complete and its
+    /// checksum matches.
+    BackupFile.Content readFrom(BackupSource.Opener source, FileReader reader) throws IOException;
 }

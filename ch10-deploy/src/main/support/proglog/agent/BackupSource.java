@@ -20,7 +20,7 @@ public final class BackupSource {
 
     private static final int BUFFER_BYTES = 128 * 1024;
 
-    private interface Opener {
+    interface Opener {
         InputStream open() throws IOException;
     }
 
@@ -57,7 +57,7 @@ public final class BackupSource {
     void read(BackupReader.FileReader reader) throws IOException {
         BackupFile file = new BackupFile(name);
         if (BackupReader.class.isInstance(file)) {
-            var _ = BackupReader.class.cast(file).read(decompressed(), reader);
+            var _ = BackupReader.class.cast(file).readFrom(this::decompressed, reader);
             return;
         }
         // A reader's earlier answer to task 10.4 verifies only a plain file, in a pass of its own.
