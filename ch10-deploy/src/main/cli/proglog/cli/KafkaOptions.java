@@ -8,7 +8,7 @@ final class KafkaOptions {
 
     private KafkaOptions() {}
 
-    /// Advice for someone who gave `command` the unknown `option`; empty if there is none.
+    /// Advice for a user who gave `command` the unknown `option`; empty if there is none.
     static Optional<String> hint(String option, CommandSpec command) {
         return Optional.of(
                         switch (command.name()) {

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// only if it changes the group's description, or if its order among the next ones does not matter.
 final class GroupSteps {
 
-    /// Whom a request claims to be from.
+    /// The member that a request names as its sender.
     record Sender(String memberId, @Nullable String instance, int generation) {}
 
     private static final List<String> DYNAMIC = List.of("ann", "bob", "cy");

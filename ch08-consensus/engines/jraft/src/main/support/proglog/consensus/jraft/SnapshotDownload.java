@@ -30,7 +30,7 @@ import proglog.Deadline;
 ///
 /// It takes the place of JRaft's copier, which starts all over after three failed calls, and after
 /// a failure still tries each other file for two seconds. This one asks for a piece until the
-/// leader is back, and ends at the first failure that no retry can mend.
+/// leader is back, for a minute at most, and ends at the first failure that no retry can fix.
 final class SnapshotDownload extends SnapshotCopier {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
