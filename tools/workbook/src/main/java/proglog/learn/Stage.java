@@ -2,7 +2,6 @@ package proglog.learn;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +30,8 @@ record Stage(
     /// What the name of a stage looks like.
     static final Pattern ID = Pattern.compile("(?i)0?(\\d{1,2})([a-z])");
 
-    private static final String SECOND_ROAD = "from-scratch/README.md";
+    private static final String OWN_RAFT = "from-scratch/README.md";
+    private static final List<String> PAGES = List.of("guided/README.md", OWN_RAFT, Section.README);
 
     // It begins with a literal, so Java skips through a lesson instead of trying each character.
     private static final Pattern HEADING =
@@ -42,15 +42,9 @@ record Stage(
 
     private static final Pattern RUN = Pattern.compile("\\./learn run \\d+[^`\\n&>|#]*");
 
-    /// The stages of `chapter` in order. Those of the second road follow those that they replace.
+    /// The stages of `chapter` in order.
     static List<Stage> of(Chapter chapter) {
-        List<Stage> stages = new ArrayList<>(on(chapter, Section.README));
-        int place = 0;
-        for (int i = 0; i < stages.size(); i++) {
-            place = stages.get(i).task().isPresent() ? i + 1 : place;
-        }
-        stages.addAll(place, on(chapter, SECOND_ROAD));
-        return List.copyOf(stages);
+        return PAGES.stream().flatMap(page -> on(chapter, page).stream()).toList();
     }
 
     private static List<Stage> on(Chapter chapter, String page) {
@@ -115,7 +109,7 @@ record Stage(
 
     /// Whether it is a part of Raft from an empty class.
     boolean isOfSecondRoad() {
-        return section.page().equals(SECOND_ROAD);
+        return section.page().equals(OWN_RAFT);
     }
 
     /// Whether the two stages are written in the same files, at least in part.
