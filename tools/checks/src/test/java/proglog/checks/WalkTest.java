@@ -68,31 +68,37 @@ final class WalkTest {
     @Timeout(1800)
     void goesThroughTheStagesToTheCluster() throws IOException, InterruptedException {
         assertThat(learn("doctor")).contains("./learn new");
-        String said = learn("new");
-        int stages = 0;
-        for (Matcher next = STAGE.matcher(said); next.find(); next = STAGE.matcher(said)) {
-            String stage = next.group(1);
-            learn("solution", stage, "--take");
-            said = learn("check", stage);
-            assertThat(said).contains("green: stage " + stage);
-            stages++;
-        }
 
-        assertThat(stages).isGreaterThan(30);
-        assertThat(learn("status")).doesNotContainPattern("\\[#*\\.");
+        assertThat(walkFrom(learn("new"))).contains("main road: ", "next: ./learn exam");
+        assertThat(walkFrom(learn("road", "full"))).contains("full road: ", "next: ./learn exam");
+
+        assertThat(learn()).doesNotContainPattern("\\[#*\\.");
         assertThat(learn("cluster")).contains("your Raft elects the leader");
         Path words = Files.writeString(folder.resolve("words"), "what I wrote\n");
         say("proglog", "produce", words.toString());
         assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n");
     }
 
-    // The first road's methods are blank in this project, so only MyRaft can elect a leader.
+    // Returns what the last check said.
+    private String walkFrom(String first) throws IOException, InterruptedException {
+        String said = first;
+        for (Matcher next = STAGE.matcher(said); next.find(); next = STAGE.matcher(said)) {
+            String stage = next.group(1);
+            assertThat(said).doesNotContain(stage + " needs ");
+            learn("solution", stage, "--take");
+            said = learn("check", stage);
+            assertThat(said).contains("green: stage " + stage);
+        }
+        return said.contains("next: ./learn check") ? walkFrom(learn("check")) : said;
+    }
+
+    // MyRaft is the starter in this project, so only guided Raft can elect a leader.
     @Test
     @Timeout(600)
-    void takesTheSecondRoadToTheCluster() throws IOException, InterruptedException {
+    void takesGuidedRaftToTheCluster() throws IOException, InterruptedException {
         learn("new");
-        learn("solution", "8v", "--take");
-        for (String stage : List.of("8r", "8s", "8t", "8u", "8v")) {
+        for (String stage : List.of("8a", "8b", "8c", "8d", "8e", "8f", "8g")) {
+            learn("solution", stage, "--take");
             learn("check", stage);
         }
 

@@ -28,7 +28,7 @@ final class EarlierProjectTest {
     @TempDir private Path reader;
 
     @ParameterizedTest(name = "commit {0}")
-    @CsvSource({"cd478c48, next: stage 3a", "909aef46, not checked yet: Stage 10f"})
+    @CsvSource({"cd478c48, next: stage 3a", "909aef46, next: stage 8w"})
     void getsTheNewStagesAndKeepsEveryLine(String commit, String next) throws IOException {
         Path archive = ARCHIVES.resolve("project-" + commit + ".zip");
         try (FileSystem zip = FileSystems.newFileSystem(archive)) {
@@ -46,7 +46,9 @@ final class EarlierProjectTest {
         assertThat(newer).allSatisfy(stage -> assertThat(said).contains(stage.test()));
         assertThat(said).contains(next);
         assertThat(Files.readString(project.folder().resolve("pom.xml"))).contains("--add-opens");
-        assertThat(learn("status")).containsPattern("ch01-http-log +\\[####");
+        assertThat(learn("status"))
+                .contains("the full road")
+                .containsPattern("ch01-http-log +\\[####");
         assertThat(learn("update")).contains("files that were missing: 0\n");
 
         Chapter last = project.stages().getLast().chapter();

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// `./learn solution 3b` and `solution 3`: where the model answer is; with `--take` it replaces the
 /// stage's files in the reader's project.
@@ -71,18 +72,30 @@ record AnswerCommand(Project project, PrintStream out) {
         }
         Optional<Path> kept = project.replace(own.unlike(answered), answered.unlike(own));
         Route route = project.route();
-        // A part of Raft may still fail by a mistake in another part.
-        stages.stream()
+        Road road = route.road();
+        // A part of guided Raft may still fail by a mistake in another part.
+        withEarlier(stages)
                 .filter(stage -> stage.task().isEmpty() || stages.size() > 1)
                 .forEach(stage ->
                         route.remember(
                                 stage,
                                 stage.needsMore() ? Route.State.UNCHECKED : Route.State.GREEN));
-        route.goTo(stages.getLast());
+        route.chooseRaft(stages.getLast());
+        stages.stream().filter(road::has).forEach(road::passBy);
         kept.ifPresent(folder ->
                 out.printf("your previous files are saved in %s%n", project.shown(folder)));
-        out.printf("your project has the model answer of %s now%n", stages.getLast().name());
+        out.printf(
+                "your project has the model answer of stage %s now%n",
+                Stage.ids(Stage.latest(stages)));
         return new StageProgress(project, out).next();
+    }
+
+    // The answer of a stage also answers the earlier stages in the same files.
+    private static Stream<Stage> withEarlier(List<Stage> taken) {
+        return taken.stream()
+                .flatMap(stage ->
+                        Stream.concat(stage.earlierInItsFiles().stream(), Stream.of(stage)))
+                .distinct();
     }
 
     // Only the methods of this task: the reader's others stay.

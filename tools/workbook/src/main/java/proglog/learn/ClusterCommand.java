@@ -37,8 +37,8 @@ record ClusterCommand(Workbook workbook, PrintStream out) {
         if (hasRaft) {
             ClassPath compiled = project.compiled(project.library(out), course.chapter("8"));
             own.addFirst(compiled.entries().getFirst());
-            if (project.route().isOnSecondRoad()) {
-                own.addFirst(SecondRoad.provider(compiled, folder.resolve("provider")));
+            if (project.route().usesOwnRaft()) {
+                own.addFirst(OwnRaftProvider.writeTo(compiled, folder.resolve("provider")));
             }
         }
         if (own.isEmpty()) {

@@ -32,6 +32,11 @@ record Course(Path root, Path home) {
         }
     }
 
+    /// All stages in order.
+    List<Stage> stages() {
+        return chapters().stream().flatMap(chapter -> Stage.of(chapter).stream()).toList();
+    }
+
     private Optional<Chapter> chapter(Path folder) {
         String name = folder.getFileName().toString();
         Matcher form = FOLDER.matcher(name);

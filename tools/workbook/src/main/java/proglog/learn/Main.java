@@ -23,9 +23,10 @@ public final class Main {
 
             Usage: ./learn <command>
 
-              (nothing)            show your next step
+              (nothing)            show your place on the road, and your next step
               doctor               check this machine's prerequisites, and build the course once
-              status               show your progress in each chapter
+              status               show the map: the roads, the side trips, and your progress
+              road main|full       choose the main road (the default) or the full road
 
             Your own project, in stages called 3a, 3b, ...
               new [directory]      create the project, by default in my-proglog
@@ -35,11 +36,11 @@ public final class Main {
               run 3 [arguments]    run your code of chapter 3
               hint 3b [n]          show the next hint, or hint number n
               solution 3b          show the model answer; --take copies it into your project
-              solution 3 --take    copy the model answer of a chapter, or of `all` chapters
+              solution 3 4b --take copy the model answers of chapters and stages, or of `all`
               cluster [command]    run Proglog on your Raft: up (default), status, kill 1, down, ...
 
             Nothing that you wrote is deleted: replaced files are saved in .learn/backups.
-            After the course, ./learn help tasks lists further exercises.
+            ./learn help tasks lists further exercises, in the production code.
             """;
 
     private static final String TASKS_USAGE =
@@ -123,6 +124,7 @@ public final class Main {
             case "reset" -> new StartChapterCommand(workbook, out).reset(exercise(rest));
             case "update" -> update(rest);
             case "status" -> status();
+            case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst());
             case "break" -> new BreakCommand(workbook, out).run(chapter(rest), option(rest));
             case "cluster" -> new ClusterCommand(workbook, out).run(rest);
             case "mutate" -> new MutateCommand(course, out).run(rest);
@@ -145,10 +147,14 @@ public final class Main {
         int most =
                 switch (command) {
                     case "doctor", "status" -> 0;
-                    case "new", "start", "check", "carry", "reset", "update" -> 1;
-                    case "hint", "solution", "break" -> 2;
+                    case "new", "road", "start", "check", "carry", "reset", "update" -> 1;
+                    case "hint", "break" -> 2;
                     default -> rest.size();
                 };
+        requireAtMost(most, command, rest);
+    }
+
+    private static void requireAtMost(int most, String command, List<String> rest) {
         if (rest.size() > most) {
             throw new StuckException(
                     "'%s' is an unexpected argument for %s; ./learn help says what follows the command"
@@ -214,29 +220,30 @@ public final class Main {
     }
 
     private int solution(List<String> rest) {
-        if (isTask(rest) || project().stages().isEmpty()) {
+        List<String> names = rest.stream().filter(word -> !word.equals("--take")).toList();
+        if (isTask(names) || project().stages().isEmpty()) {
+            requireAtMost(2, "solution", rest);
             return new SolutionCommand(workbook, out).run(exercise(rest), option(rest));
         }
-        option(rest)
-                .filter(word -> !word.equals("--take"))
-                .ifPresent(word -> {
-                    throw new StuckException(
-                            "'%s' is not a valid option; the only option is --take"
-                                    .formatted(word));
-                });
-        List<Stage> stages;
-        if (isStage(rest)) {
-            stages = List.of(stage(rest));
-        } else {
-            stages = first(rest).equals("all") ? project().stages() : Stage.of(chapter(rest));
-        }
+        List<Stage> named = names.stream().flatMap(name -> stagesCalled(name).stream()).toList();
+        List<Stage> stages = project().stages().stream().filter(named::contains).toList();
         AnswerCommand answers = new AnswerCommand(project(), out);
-        return option(rest).isPresent() ? answers.take(stages) : answers.show(stages);
+        return names.size() < rest.size() ? answers.take(stages) : answers.show(stages);
+    }
+
+    private List<Stage> stagesCalled(String name) {
+        if (name.startsWith("-")) {
+            throw new StuckException(
+                    "'%s' is not a valid option; the only option is --take".formatted(name));
+        }
+        if (isStage(List.of(name))) {
+            return List.of(stage(List.of(name)));
+        }
+        return name.equals("all") ? project().stages() : Stage.of(course.chapter(name));
     }
 
     // Raft can be written in the project or in ch08-consensus/mine. Either name means the place
-    // that
-    // the reader has; if the reader has both, 8a is the project's and 8.7 the other.
+    // that the reader has; if the reader has both, 8a is the project's and 8.7 the other.
     private boolean isStage(List<String> rest) {
         String name = first(rest);
         if (TaskId.parse(name).filter(TaskId::isStage).isEmpty()) {

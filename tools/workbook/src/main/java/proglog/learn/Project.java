@@ -44,9 +44,7 @@ record Project(Workbook workbook, Path folder) {
 
     /// All stages of the course in order.
     List<Stage> stages() {
-        return workbook.course().chapters().stream()
-                .flatMap(chapter -> Stage.of(chapter).stream())
-                .toList();
+        return workbook.course().stages();
     }
 
     /// Its sources, and the other files that stages are written in.
@@ -64,7 +62,9 @@ record Project(Workbook workbook, Path folder) {
     }
 
     Route route() {
-        return new Route(this);
+        Route route = new Route(this);
+        route.road().adoptEarlierPlace();
+        return route;
     }
 
     /// The stages whose tests the project lacks, as one does that is older than they are.
@@ -98,28 +98,17 @@ record Project(Workbook workbook, Path folder) {
                                 "Maven cannot get the dependencies of " + shown(pom)));
     }
 
-    /// Compiles what `chapter` needs of the project. Returns all that it runs on.
+    /// Compiles the project for the stages of `chapter` that count. Returns all that it runs on.
     ClassPath compiled(CourseLibrary library, Chapter chapter) {
+        return compiled(library, route().road().of(chapter), System.err);
+    }
+
+    /// Compiles the project for `stages` of one chapter. Returns all that it runs on.
+    ClassPath compiled(CourseLibrary library, List<Stage> stages, PrintStream out) {
         ClassPath below = library.classPath();
         try (ProjectCompiler compiler = ProjectCompiler.open(library, scratch())) {
             return below.behind(List.of(folder.resolve(ProjectFiles.RESOURCES)))
-                    .behind(compile(compiler, chapter, below));
-        }
-    }
-
-    private List<Path> compile(ProjectCompiler compiler, Chapter chapter, ClassPath below) {
-        ProjectFiles files = files();
-        if (compiler.hasCompiled(files, below)) {
-            return compiler.compile(files, below);
-        }
-        try {
-            return compiler.compile(files.named(answers().isAfter(chapter).negate()), below);
-        } catch (StuckException first) {
-            try { // the reader's code may use a class of a later chapter
-                return compiler.compile(files, below);
-            } catch (StuckException _) {
-                throw first;
-            }
+                    .behind(new StageCompilation(this, compiler, stages, out).compile());
         }
     }
 

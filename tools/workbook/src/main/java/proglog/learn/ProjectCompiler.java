@@ -83,7 +83,7 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
                         .movedTo(classPath)
                         .compile(files.texts(), folder)
                         .ifPresent(error -> {
-                            throw new StuckException("it does not compile: " + error.inOneLine());
+                            throw new NotCompiledException(error.file(), error.inOneLine());
                         });
             }
             Files.writeString(folder.resolve(DONE), library.stamp());

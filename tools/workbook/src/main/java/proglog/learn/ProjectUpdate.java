@@ -31,10 +31,7 @@ record ProjectUpdate(Project project, PrintStream out) {
     /// Brings a project that exists up to date, and says what it has added.
     void update() {
         Route before = project.route();
-        List<Stage> green =
-                project.stages().stream()
-                        .filter(stage -> before.state(stage) == Route.State.GREEN)
-                        .toList();
+        List<Stage> green = before.stagesIn(Route.State.GREEN);
         List<Stage> newer = project.missingStages();
         ProjectFiles starter = project.answers().starter();
         newer.forEach(stage -> warnOfTakenNames(stage, newer, starter));
@@ -46,9 +43,7 @@ record ProjectUpdate(Project project, PrintStream out) {
                 project.shown(project.folder()), added.size());
         added.forEach(name -> out.printf("  added %s%n", name));
         if (!newer.isEmpty()) {
-            out.printf(
-                    "new to your project: stage %s%n",
-                    String.join(", ", newer.stream().map(Stage::id).toList()));
+            out.printf("new to your project: stage %s%n", Stage.ids(newer));
         }
         addFlags();
     }

@@ -100,7 +100,7 @@ record Protoc(CourseLibrary library) {
                         .start();
         try {
             if (!protoc.waitFor(1, TimeUnit.MINUTES) || protoc.exitValue() != 0) {
-                throw new StuckException("it does not compile: " + Chapter.read(said).strip());
+                throw new NotCompiledException(ProjectFiles.PROTO, Chapter.read(said).strip());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

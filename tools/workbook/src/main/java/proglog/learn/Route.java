@@ -1,16 +1,15 @@
 package proglog.learn;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// The reader's way through the stages, as the project stands now: how far each stage is, and which
-/// stages the course needs. For one thread only.
+/// How far each stage is, as the project stands now, and which Raft is the reader's. [Road] makes
+/// the reader's next step of that. For one thread only.
 ///
-/// Chapter 8 has two roads to Raft. The reader is on the one that was checked last, unless only the
-/// other one is complete. The stages of the road not taken are optional.
+/// A reader writes Raft from an empty class, or guided Raft, or both. The reader's Raft is the one
+/// that was checked last, unless only the other one is complete.
 final class Route {
 
     /// How far a stage can be.
@@ -24,27 +23,58 @@ final class Route {
         GREEN
     }
 
-    private static final String AT = "stages.at";
-    private static final String ROAD = "stages.road";
-    private static final String SECOND = "second";
+    // Stored progress and the reader's programs call guided Raft the first road.
+    private static final String RAFT = "stages.road";
+    private static final String GUIDED = "first";
+    private static final String OWN = "second";
+
     private static final String GREEN = "green.";
     private static final String UNCHECKED = "unchecked.";
 
+    /// A Raft runs a cluster without this stage.
+    private static final String SNAPSHOTS = "8w";
+
     private final Progress progress;
     private final Answers answers;
-    private final List<Stage> stages;
+    private final CourseMap map;
     private final ProjectFiles files;
-    private final Map<Stage, State> states = new HashMap<>();
+    private final List<Stage> missing;
+    private final Map<String, State> states = new HashMap<>();
 
     Route(Project project) {
         this.progress = project.workbook().progress();
         this.answers = project.answers();
-        this.stages = project.stages();
+        this.map = CourseMap.of(project.workbook().course());
         this.files = project.files();
+        this.missing = project.missingStages();
+    }
+
+    CourseMap map() {
+        return map;
+    }
+
+    Road road() {
+        return new Road(this, progress);
     }
 
     State state(Stage stage) {
-        return states.computeIfAbsent(stage, this::remembered);
+        // A project that is older than a split has done the new stage as a part of the old one.
+        Stage checked =
+                map.place(stage)
+                        .origin()
+                        .filter(_ -> missing.contains(stage))
+                        .flatMap(map::stage)
+                        .orElse(stage);
+        return states.computeIfAbsent(checked.id(), _ -> remembered(checked));
+    }
+
+    boolean isOpen(Stage stage) {
+        return state(stage) == State.OPEN;
+    }
+
+    /// Whether the project is older than `stage`, and has not been updated.
+    boolean isMissing(Stage stage) {
+        return missing.contains(stage);
     }
 
     private State remembered(Stage stage) {
@@ -57,7 +87,7 @@ final class Route {
     }
 
     void remember(Stage stage, State state) {
-        states.remove(stage);
+        states.remove(stage.id());
         progress.remove(GREEN + stage.id());
         progress.remove(UNCHECKED + stage.id());
         if (state == State.GREEN || state == State.UNCHECKED) {
@@ -70,68 +100,75 @@ final class Route {
         return files.named(answers.isWrittenIn(stage)).fingerprint();
     }
 
-    /// Notes the stage that the reader works on.
-    void goTo(Stage stage) {
-        progress.put(AT, String.valueOf(stage.chapter().number()));
-        if (stage.isOfSecondRoad() || stage.task().isPresent()) {
-            progress.put(ROAD, stage.isOfSecondRoad() ? SECOND : "first");
+    /// The stages in `state`, on any way.
+    List<Stage> stagesIn(State state) {
+        return map.stages().stream().filter(stage -> state(stage) == state).toList();
+    }
+
+    /// The stages that `stage` needs, directly or through each other, and that have never been
+    /// green.
+    List<Stage> openNeeds(Stage stage) {
+        List<Stage> open =
+                map.needs(stage).stream()
+                        .map(need -> stage.isOfOwnRaft() ? need : inReadersRaft(need))
+                        .filter(this::isOpen)
+                        .toList();
+        List<Stage> deeper = open.stream().flatMap(need -> openNeeds(need).stream()).toList();
+        return map.stages().stream()
+                .filter(other -> open.contains(other) || deeper.contains(other))
+                .toList();
+    }
+
+    private Stage inReadersRaft(Stage need) {
+        return need.isOfOwnRaft() && !usesOwnRaft()
+                ? map.stages().stream().filter(Stage::isOfGuidedRaft).toList().getLast()
+                : need;
+    }
+
+    /// Notes which Raft the reader works on, if `stage` is a part of one.
+    void chooseRaft(Stage stage) {
+        if (stage.isOfRaft()) {
+            progress.put(RAFT, stage.isOfOwnRaft() ? OWN : GUIDED);
         }
     }
 
-    /// Whether each stage of one road has been green.
+    /// Whether the reader has completed Raft from an empty class, or has checked it last.
+    boolean hasChosenOwnRaft() {
+        return usesOwnRaft() && (hasOwnRaft() || progress.get(RAFT).isPresent());
+    }
+
+    /// Whether one of the two Rafts can run a cluster.
     boolean hasRaft() {
-        return hasFirstRaft() || isComplete(Stage::isOfSecondRoad);
+        return isComplete(Stage::isOfGuidedRaft) || hasOwnRaft();
     }
 
-    private boolean hasFirstRaft() {
-        return isComplete(stage -> stage.task().isPresent());
+    private boolean hasOwnRaft() {
+        return isComplete(stage -> stage.isOfOwnRaft() && !stage.id().equals(SNAPSHOTS));
     }
 
-    boolean isOnSecondRoad() {
-        boolean hasSecond = isComplete(Stage::isOfSecondRoad);
-        return hasSecond == hasFirstRaft()
-                ? progress.get(ROAD).filter(SECOND::equals).isPresent()
-                : hasSecond;
-    }
-
-    private boolean isComplete(Predicate<Stage> road) {
-        return stages.stream().anyMatch(road)
-                && stages.stream().filter(road).allMatch(stage -> state(stage) != State.OPEN);
-    }
-
-    /// Whether the course is incomplete without `stage`.
-    boolean isRequired(Stage stage) {
-        if (stage.isOfSecondRoad() || stage.task().isPresent()) {
-            return stage.isOfSecondRoad() == isOnSecondRoad();
+    /// Whether the reader's Raft is the one from an empty class.
+    boolean usesOwnRaft() {
+        boolean hasGuided = isComplete(Stage::isOfGuidedRaft);
+        if (hasGuided != hasOwnRaft()) {
+            return !hasGuided;
         }
-        return !stage.isOptional();
+        // Guided Raft may have written a snapshot, which a Raft without snapshots cannot load.
+        return progress.get(RAFT)
+                .map(OWN::equals)
+                .orElseGet(() -> !hasGuided || isComplete(Stage::isOfOwnRaft));
     }
 
-    /// The stages of `chapter` that count: the required ones, and others that have been green.
-    List<Stage> of(Chapter chapter) {
-        return stages.stream()
-                .filter(stage -> stage.chapter().equals(chapter))
-                .filter(stage -> isRequired(stage) || state(stage) != State.OPEN)
-                .toList();
-    }
-
-    /// The required stages that are to be written or checked again: first those from the reader's
-    /// chapter on.
-    List<Stage> open() {
-        int at = Integer.parseInt(progress.get(AT).orElse("0"));
-        return stages.stream()
-                .filter(stage -> state(stage) == State.OPEN || state(stage) == State.CHANGED)
-                .filter(this::isRequired)
-                .sorted(Comparator.comparing(stage -> stage.chapter().number() < at))
-                .toList();
-    }
-
-    List<Stage> unchecked() {
-        return stages.stream().filter(stage -> state(stage) == State.UNCHECKED).toList();
+    private boolean isComplete(Predicate<Stage> raft) {
+        List<Stage> stages = map.stages().stream().filter(raft).toList();
+        return !stages.isEmpty() && stages.stream().noneMatch(this::isOpen);
     }
 
     /// The flag that tells the reader's program which Raft is the reader's.
     String flag() {
-        return "-Dproglog.course.road=" + (isOnSecondRoad() ? SECOND : "first");
+        return flag(usesOwnRaft());
+    }
+
+    static String flag(boolean usesOwnRaft) {
+        return "-Dproglog.course.road=" + (usesOwnRaft ? OWN : GUIDED);
     }
 }

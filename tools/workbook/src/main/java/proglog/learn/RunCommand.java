@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 record RunCommand(Project project, PrintStream out) {
 
     int run(Chapter chapter, List<String> arguments) {
-        return run(chapter, project.answers().packageFolder(chapter), arguments);
+        List<Stage> stages = project.route().road().of(chapter);
+        return run(stages, project.answers().packageFolder(chapter), arguments);
     }
 
     /// The `Main` of the stage's package, if it has a package of its own; else the chapter's.
@@ -26,14 +27,14 @@ record RunCommand(Project project, PrintStream out) {
                         .filter(place -> Files.exists(project.folder().resolve(place, "Main.java")))
                         .findFirst()
                         .orElseGet(() -> project.answers().packageFolder(stage.chapter()));
-        return run(stage.chapter(), folder, arguments);
+        return run(List.of(stage), folder, arguments);
     }
 
-    private int run(Chapter chapter, String folder, List<String> arguments) {
+    private int run(List<Stage> stages, String folder, List<String> arguments) {
         String main = folder.substring(ProjectFiles.JAVA.length()).replace('/', '.') + "Main";
         List<String> java = new ArrayList<>(List.of(project.route().flag()));
-        java.addAll(
-                List.of("-cp", project.compiled(project.library(out), chapter).toString(), main));
+        ClassPath classes = project.compiled(project.library(out), stages, out);
+        java.addAll(List.of("-cp", classes.toString(), main));
         java.addAll(arguments);
         out.flush();
         try {

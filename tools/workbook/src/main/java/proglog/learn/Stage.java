@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /// same name. Immutable.
 ///
 /// @param id `3b`
-/// @param task the task that it is, if it is a part of the given Raft
-/// @param remark what its heading says in parentheses: `optional`, `needs Docker`, or nothing
+/// @param task the task that it is, if it is a part of guided Raft
+/// @param remark what its heading says in parentheses: `side trip`, `needs Docker`, or nothing
 /// @param writes the files and folders that it has to itself; none if it is written in the rest of
 ///   the chapter's package
 record Stage(
@@ -37,7 +37,7 @@ record Stage(
     private static final Pattern HEADING =
             Pattern.compile(
                     "(?m)# Stage (?<=^#{1,6} Stage )((\\d{1,2}[a-z]): (.*?)"
-                            + "(?: \\((optional|needs [^)]+)\\))?) *$"
+                            + "(?: \\((side trip|needs [^)]+)\\))?) *$"
                             + "(?:\\s*<!-- writes: (.+?) -->)?");
 
     private static final Pattern RUN = Pattern.compile("\\./learn run \\d+[^`\\n&>|#]*");
@@ -86,7 +86,8 @@ record Stage(
                                         .formatted(id, parts.group(1), ids(all))));
     }
 
-    private static String ids(List<Stage> stages) {
+    /// `3a, 3b, 3c`
+    static String ids(List<Stage> stages) {
         return stages.isEmpty()
                 ? "none"
                 : String.join(", ", stages.stream().map(Stage::id).toList());
@@ -97,25 +98,47 @@ record Stage(
         return "stage " + id;
     }
 
-    /// Whether its heading says that the course is complete without it.
-    boolean isOptional() {
-        return remark.equals("optional");
-    }
-
     /// Whether its checks need more than a JDK.
     boolean needsMore() {
         return remark.startsWith("needs ");
     }
 
     /// Whether it is a part of Raft from an empty class.
-    boolean isOfSecondRoad() {
+    boolean isOfOwnRaft() {
         return section.page().equals(OWN_RAFT);
+    }
+
+    boolean isOfGuidedRaft() {
+        return task.isPresent();
+    }
+
+    /// Whether it is a part of either Raft.
+    boolean isOfRaft() {
+        return isOfOwnRaft() || isOfGuidedRaft();
     }
 
     /// Whether the two stages are written in the same files, at least in part.
     boolean sharesFilesWith(Stage other) {
         return task.isPresent() == other.task.isPresent()
                 && (writes.equals(other.writes) || !Collections.disjoint(writes, other.writes));
+    }
+
+    /// The earlier stages that the model answer of this stage answers too.
+    List<Stage> earlierInItsFiles() {
+        return of(chapter).stream()
+                .takeWhile(other -> !other.equals(this))
+                .filter(other -> task.isEmpty() && other.task.isEmpty())
+                .filter(other ->
+                        writes.equals(other.writes)
+                                || (!other.writes.isEmpty() && writes.containsAll(other.writes)))
+                .toList();
+    }
+
+    /// Those of `stages` whose answers are not part of the answer of another of them.
+    static List<Stage> latest(List<Stage> stages) {
+        List<Stage> earlier =
+                stages.stream().flatMap(stage -> stage.earlierInItsFiles().stream()).toList();
+        return stages.stream().filter(stage -> !earlier.contains(stage)).toList();
     }
 
     /// The command that shows what it has gained: the first that its lesson runs after the check.

@@ -13,52 +13,75 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
 
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
-    /// The stages of the reader's chapter that are not green; if there are none, of the next one.
+    /// The next stage and the open ones after it in its chapter, with those whose code has changed.
+    /// Without a next stage, the first chapter that has stages to check again.
     int open() {
         Route route = project.route();
-        List<Stage> open = route.open().isEmpty() ? route.unchecked() : route.open();
-        if (open.isEmpty()) {
+        Road road = route.road();
+        List<Stage> changed =
+                road.stages().stream()
+                        .filter(stage -> route.state(stage) == Route.State.CHANGED)
+                        .toList();
+        List<Stage> due =
+                Stream.of(
+                                road.detour(),
+                                road.ahead(),
+                                changed,
+                                road.skipped(),
+                                route.stagesIn(Route.State.UNCHECKED))
+                        .filter(some -> !some.isEmpty())
+                        .findFirst()
+                        .orElse(List.of());
+        if (due.isEmpty()) {
             return new StageProgress(project, out).next();
         }
-        Chapter chapter = open.getFirst().chapter();
+        Stage first = due.getFirst();
         List<Stage> stages =
-                open.stream().filter(stage -> stage.chapter().equals(chapter)).toList();
+                Stage.of(first.chapter()).stream()
+                        .filter(stage ->
+                                due.contains(stage) || (road.has(first) && changed.contains(stage)))
+                        .toList();
         return run(stages, stages.getLast());
     }
 
-    /// One stage. The last of a chapter is followed by those whose code has changed since they were
-    /// green, so that the chapter is known to be whole.
+    /// One stage. The road's last stage in a chapter is followed by those whose code has changed
+    /// since they were green, so that the chapter is known to be whole.
     int run(Stage stage) {
         Route route = project.route();
-        route.goTo(stage);
-        List<Stage> all = route.of(stage.chapter());
-        List<Stage> required = all.stream().filter(route::isRequired).toList();
+        Road road = route.road();
+        road.goTo(stage);
+        List<Stage> all = road.of(stage.chapter());
+        boolean isLast =
+                all.stream().dropWhile(other -> !other.equals(stage)).skip(1).noneMatch(road::has);
         Stream<Stage> changed =
                 all.stream()
-                        .filter(other -> stage.equals(required.getLast()) && !other.equals(stage))
+                        .filter(other -> isLast && road.has(stage) && !other.equals(stage))
                         .filter(other -> route.state(other) == Route.State.CHANGED);
         return run(Stream.concat(Stream.of(stage), changed).toList(), stage);
     }
 
     int run(Chapter chapter) {
-        List<Stage> stages = project.route().of(chapter);
+        List<Stage> stages = project.route().road().of(chapter);
         return run(stages, stages.getLast());
     }
 
     private int run(List<Stage> stages, Stage last) {
         Route route = project.route();
-        route.goTo(last);
+        Road road = route.road();
+        road.goTo(stages.getFirst());
         TestProcess.Outcome outcome = outcome(stages, route);
         boolean isChecked = true;
         for (Stage stage : stages) {
             Findings findings = new Findings(stage, outcome);
             route.remember(stage, findings.state());
             if (findings.state() == Route.State.OPEN) {
+                road.goTo(stage);
                 out.printf("%s: %s%n", stage.name(), stage.section().title());
                 findings.explanation().forEach(out::println);
                 outcome.printedIn()
                         .ifPresent(file ->
                                 out.printf("what your code printed: %s%n", project.shown(file)));
+                new StageProgress(project, out).sayWhatIsNeeded(route, stage);
                 return 1;
             }
             isChecked &= findings.isGreen();
@@ -69,6 +92,7 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                             : "not checked: " + title);
             findings.remarks().forEach(out::println);
         }
+        stages.stream().filter(road::has).forEach(road::passBy);
         if (isChecked) {
             out.printf("see it run: %s%n", last.demo());
         }
@@ -86,15 +110,22 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                                     .formatted(stage.test()));
                 });
         CourseLibrary library = project.library(out);
+        ClassPath classes;
+        try {
+            classes = project.compiled(library, stages, out);
+        } catch (NotCompiledException failure) {
+            new StageProgress(project, out).sayWhatIsNeeded(route, stages.getFirst());
+            throw failure;
+        }
         TestProcess tests =
                 TestProcess.ofStages(
                         library,
                         project.folder(),
-                        project.compiled(library, stages.getFirst().chapter()),
+                        classes,
                         project.scratch().resolve("run"),
                         PATIENCE);
-        List<String> classes = stages.stream().map(project.answers()::test).toList();
+        List<String> names = stages.stream().map(project.answers()::test).toList();
         return (isDebugged ? tests.debugged(out) : tests)
-                .run(List.of(Trial.ofStages(classes).with(route.flag())));
+                .run(List.of(Trial.ofStages(names).with(route.flag())));
     }
 }

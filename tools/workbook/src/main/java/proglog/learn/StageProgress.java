@@ -3,100 +3,204 @@ package proglog.learn;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/// How far the reader's project is, and which stage is next.
+/// Where the reader is on the chosen road, and the one next step.
 record StageProgress(Project project, PrintStream out) {
 
+    /// The key that is remembered once the reader's cluster has passed the exam.
+    static final String EXAM_PASSED = "exam.passed";
+
+    private static final String EXAM_LESSON = "ch10-deploy/exam/README.md";
+
+    /// `./learn road`, and `./learn road full`, which chooses a road.
+    int road(Optional<String> choice) {
+        if (choice.isPresent()) {
+            String name = choice.get() + " road";
+            if (!name.equals(CourseMap.MAIN) && !name.equals(CourseMap.FULL)) {
+                throw new StuckException(
+                        "there is no road '%s'; there are main and full".formatted(choice.get()));
+            }
+            project.route().road().choose(name);
+        }
+        return status();
+    }
+
+    /// The whole map: the road by chapters, and what lies beside it.
     int status() {
         Route route = project.route();
-        List<Chapter> chapters = project.workbook().course().chapters();
-        int width = chapters.stream().mapToInt(one -> route.of(one).size()).max().orElse(0);
-        for (Chapter chapter : chapters) {
-            StringBuilder bar = new StringBuilder();
-            for (Stage stage : route.of(chapter)) {
-                bar.append(
-                        switch (route.state(stage)) {
-                            case GREEN -> '#';
-                            case CHANGED -> '?';
-                            case UNCHECKED -> '!';
-                            case OPEN -> '.';
-                        });
-            }
-            long green = bar.chars().filter(mark -> mark == '#').count();
-            List<String> optional =
-                    Stage.of(chapter).stream()
-                            .filter(stage -> !route.of(chapter).contains(stage))
-                            .map(Stage::id)
-                            .toList();
-            out.printf(
-                    "  %-18s [%s] %s of %s%s%n",
-                    chapter.name(),
-                    bar + " ".repeat(width - bar.length()),
-                    green,
-                    bar.length(),
-                    optional.isEmpty() ? "" : "; optional: " + String.join(" ", optional));
+        Road road = route.road();
+        CourseMap map = route.map();
+        List<Stage> stages = road.stages();
+        out.printf("the %s%n", road.name());
+        for (Chapter chapter : stages.stream().map(Stage::chapter).distinct().toList()) {
+            row(route, chapter.name(), of(chapter, stages));
         }
-        out.println(
-                "  stages:   # green   ? was green, and the code has changed   . to do"
-                        + (route.unchecked().isEmpty() ? "" : "   ! not checked"));
+        if (road.name().equals(CourseMap.MAIN) && !map.on(CourseMap.FULL).isEmpty()) {
+            List<Stage> more = map.on(CourseMap.FULL);
+            out.println("what the full road adds (./learn road full)");
+            for (Chapter chapter : more.stream().map(Stage::chapter).distinct().toList()) {
+                row(route, chapter.name(), of(chapter, more));
+            }
+        }
+        out.println("side trips (./learn help tasks has more)");
+        for (String trip : map.sideTrips()) {
+            if (stages.containsAll(map.on(trip))) { // guided Raft has taken the other's place
+                row(
+                        route,
+                        "your own Raft",
+                        map.stages().stream().filter(Stage::isOfOwnRaft).toList());
+            } else {
+                row(route, trip, map.on(trip));
+            }
+        }
+        out.println("# green   ? was green, and the code has changed   ! not checked   . to do");
+        out.println();
         return next();
     }
 
+    private static List<Stage> of(Chapter chapter, List<Stage> stages) {
+        return stages.stream().filter(stage -> stage.chapter().equals(chapter)).toList();
+    }
+
+    private void row(Route route, String name, List<Stage> stages) {
+        if (!stages.isEmpty()) {
+            out.printf(
+                    "  %-24s %-15s %11s  %s%n",
+                    name, "[" + bar(route, stages) + "]", route.map().time(stages), ids(stages));
+        }
+    }
+
+    private static String ids(List<Stage> stages) {
+        return stages.stream().map(Stage::id).collect(Collectors.joining(" "));
+    }
+
+    private static String bar(Route route, List<Stage> stages) {
+        return stages.stream()
+                .map(stage ->
+                        switch (route.state(stage)) {
+                            case GREEN -> "#";
+                            case CHANGED -> "?";
+                            case UNCHECKED -> "!";
+                            case OPEN -> ".";
+                        })
+                .collect(Collectors.joining());
+    }
+
+    /// The reader's place, and the next step.
     int next() {
         if (!project.exists()) {
             out.println("next: ./learn new makes your project; then read ch01-http-log/README.md");
             return 0;
         }
         Route route = project.route();
-        List<Stage> open = route.open();
-        Optional<Stage> next =
-                open.stream().filter(stage -> route.state(stage) == Route.State.OPEN).findFirst();
-        if (next.isPresent()) {
-            announce(next.get());
-        } else if (!open.isEmpty()) {
-            out.println("next: ./learn check, because some code has changed since it was green");
-        } else if (route.unchecked().isEmpty()) {
-            out.println("every stage is green: ./learn run 10 starts your cluster");
+        Road road = route.road();
+        List<Stage> ahead = road.ahead();
+        sayThePlace(route, road);
+        if (!road.detour().isEmpty()) {
+            announce(route, road.detour().getFirst());
+            ahead.stream()
+                    .findFirst()
+                    .ifPresent(stage ->
+                            out.printf(
+                                    "  ./learn check %s returns to the %s%n",
+                                    stage.id(), road.name()));
+        } else if (!ahead.isEmpty()) {
+            announce(route, ahead.getFirst());
         } else {
-            for (Stage stage : route.unchecked()) {
-                out.printf(
-                        "not checked yet: %s; ./learn check %s%n",
-                        stage.section().place(), stage.id());
-            }
-            out.println("every other stage is green: ./learn run 10 starts your cluster");
+            atTheEnd(route, road);
         }
         return 0;
     }
 
-    /// The same after `done`, whose successor is named even if the course does without it.
+    private void sayThePlace(Route route, Road road) {
+        List<Stage> stages = road.stages();
+        List<Stage> open = stages.stream().filter(route::isOpen).toList();
+        String bars =
+                stages.stream()
+                        .map(Stage::chapter)
+                        .distinct()
+                        .map(one -> "%s[%s]".formatted(one.number(), bar(route, of(one, stages))))
+                        .collect(Collectors.joining(" "));
+        out.printf(
+                "%s: %s of %s stages%s%n  %s%n",
+                road.name(),
+                stages.size() - open.size(),
+                stages.size(),
+                open.isEmpty() ? "" : ", about %s to go".formatted(route.map().time(open)),
+                bars);
+    }
+
+    private void atTheEnd(Route route, Road road) {
+        for (Stage stage : route.stagesIn(Route.State.UNCHECKED)) {
+            out.printf(
+                    "not checked yet: %s; ./learn check %s%n", stage.section().place(), stage.id());
+        }
+        boolean hasCluster = !route.isOpen(route.map().on(CourseMap.MAIN).getLast());
+        if (road.stages().stream().anyMatch(stage -> route.state(stage) == Route.State.CHANGED)) {
+            out.println("next: ./learn check, because some code has changed since it was green");
+        } else if (hasCluster && project.workbook().progress().get(EXAM_PASSED).isEmpty()) {
+            out.printf("next: ./learn exam tries your cluster under load and faults%n");
+            out.printf("  read   %s%n", EXAM_LESSON);
+        } else if (!road.skipped().isEmpty()) {
+            announce(route, road.skipped().getFirst());
+        } else if (road.name().equals(CourseMap.MAIN)
+                && route.map().on(CourseMap.FULL).stream().anyMatch(route::isOpen)) {
+            out.println("next: ./learn road full adds security, telemetry, gossip and Kubernetes");
+        } else {
+            out.println("next: the open problem; make your cluster faster, and run ./learn exam");
+            out.printf("  read   %s%n", EXAM_LESSON);
+        }
+    }
+
+    /// The same after `done`, with the side trips that it has opened.
     int after(Stage done) {
         Route route = project.route();
-        Stage.of(done.chapter()).stream()
-                .dropWhile(stage -> !stage.equals(done))
-                .skip(1)
-                .findFirst()
-                .filter(stage -> !route.isRequired(stage) && route.state(stage) == Route.State.OPEN)
-                .ifPresent(stage ->
-                        out.printf(
-                                "optional: %s, %s, in %s/%s%n",
-                                stage.name(),
-                                stage.section().title(),
-                                stage.chapter().name(),
-                                stage.section().page()));
+        Road road = route.road();
+        for (String trip : route.map().sideTrips()) {
+            for (Stage stage : route.map().on(trip)) {
+                boolean beginsHere =
+                        route.map().needs(stage).contains(done)
+                                && !route.map().place(done).way().equals(trip);
+                if (beginsHere && route.isOpen(stage) && !road.has(stage)) {
+                    out.printf(
+                            "side trip: %s, %s, in %s%n",
+                            stage.name(), stage.section().title(), page(stage));
+                }
+            }
+        }
         return next();
     }
 
-    private void announce(Stage stage) {
+    private static String page(Stage stage) {
+        return stage.chapter().name() + "/" + stage.section().page();
+    }
+
+    private void announce(Route route, Stage stage) {
         List<String> places =
                 project.answers().places(stage).stream()
                         .map(place -> project.shown(project.folder().resolve(place)).toString())
                         .toList();
-        out.printf("next: %s, %s%n", stage.name(), stage.section().title());
-        if (project.missingStages().contains(stage)) {
+        out.printf(
+                "next: %s, %s (about %s)%n",
+                stage.name(), stage.section().title(), route.map().time(List.of(stage)));
+        if (route.isMissing(stage)) {
             out.println("  first  ./learn update, which adds the stage to your project");
         }
-        out.printf("  read   %s/%s%n", stage.chapter().name(), stage.section().page());
+        out.printf("  read   %s%n", page(stage));
         out.printf("  write  in %s%n", String.join(", ", places));
         out.printf("  check  ./learn check %s%n", stage.id());
+        sayWhatIsNeeded(route, stage);
+    }
+
+    /// Names the stages that `stage` needs and that are not green, and offers their answers.
+    void sayWhatIsNeeded(Route route, Stage stage) {
+        List<Stage> last = Stage.latest(route.openNeeds(stage));
+        if (!last.isEmpty()) {
+            out.printf(
+                    "%s needs %s: write %s first, or take the model answer%n"
+                            + "  ./learn solution %s --take%n",
+                    stage.name(), Stage.ids(last), last.size() == 1 ? "that" : "those", ids(last));
+        }
     }
 }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /// That the stages of a chapter can be trusted. The starter fails each stage. An earlier answer
 /// passes its stage and those before it, and fails the next. Each mistake fails with its words, and
-/// an answer of another design passes. The build itself runs the last answer. For one thread only.
+/// an answer of another design passes. So does the answer with only the stages that it needs. The
+/// build itself runs the last answer. For one thread only.
 public final class StageProof {
 
     /// How a line begins that tells of no fault, but of checks that this machine cannot run.
@@ -146,10 +147,34 @@ public final class StageProof {
                                     .toList());
             trial("the answer among starters", alone, stage);
         }
+        if (isThorough) {
+            planWithOnlyItsNeeds(stage);
+        }
         trial("the model answer's score", answers.with(blank, stages), stage)
                 .filter(_ -> isWhole(stage))
                 .map(trial -> trial.tagged("score").with("-Dproglog.course.model=true"))
                 .ifPresent(trial -> scored.add(new Expected(stage, trial, Optional.empty())));
+    }
+
+    // Every other stage has its starter, in earlier chapters too.
+    private void planWithOnlyItsNeeds(Stage stage) {
+        List<Stage> needed = CourseMap.of(answers.course()).withNeeds(List.of(stage));
+        ProjectFiles files =
+                answers.with(starter, needed)
+                        .named(answers.isAfter(chapter).negate())
+                        .named(name -> !name.startsWith(ProjectFiles.RAFT))
+                        .named(name ->
+                                !name.startsWith(ProjectFiles.TESTS)
+                                        || needed.stream()
+                                                .anyMatch(one ->
+                                                        answers.isWrittenIn(one).test(name)));
+        trial(
+                        "the answer with only what the map says that it needs",
+                        files,
+                        stage,
+                        library.classPath())
+                .map(trial -> trial.with(Route.flag(true)))
+                .ifPresent(trial -> expected.add(new Expected(stage, trial, Optional.empty())));
     }
 
     private void planEarlier(ProjectFiles answer, int place) {
@@ -221,8 +246,12 @@ public final class StageProof {
         }
     }
 
-    // Nothing if the files do not compile.
     private Optional<Trial> trial(String name, ProjectFiles files, Stage stage) {
+        return trial(name, files, stage, below);
+    }
+
+    // Nothing if the files do not compile.
+    private Optional<Trial> trial(String name, ProjectFiles files, Stage stage, ClassPath base) {
         String test = answers.test(stage);
         String folder = ProjectFiles.TESTS + test.replaceFirst("\\w+$", "").replace('.', '/');
         String called = "%s, in stage %s".formatted(name, stage.id());
@@ -232,7 +261,7 @@ public final class StageProof {
         }
         try {
             List<Path> classes =
-                    new ArrayList<>(compiler.compile(starter.below(folder).with(files), below));
+                    new ArrayList<>(compiler.compile(starter.below(folder).with(files), base));
             classes.add(project.resolve(ProjectFiles.RESOURCES));
             return Optional.of(
                     Trial.ofStages(List.of(test))

@@ -1,7 +1,7 @@
 package proglog.learn;
 
 /// Why a command cannot go on, in one line for the reader.
-final class StuckException extends RuntimeException {
+sealed class StuckException extends RuntimeException permits NotCompiledException {
 
     StuckException(String line) {
         super(line);

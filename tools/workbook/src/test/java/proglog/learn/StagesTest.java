@@ -22,25 +22,26 @@ final class StagesTest {
     }
 
     @Test
-    void printsTheScoreAndGoesPastAnOptionalStage() throws IOException {
+    void printsTheScoreAndGoesPastASideTrip() throws IOException {
         toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
 
         assertThat(toy.learn("check", "3a"))
                 .startsWith("0\ngreen: stage 3a, add (its one test)\n  score: 2 syncs\n")
-                .contains("optional: stage 3b, add elsewhere", "next: stage 3c, build an image");
-        assertThat(toy.learn("status")).contains("[#..] 1 of 3; optional: 3b");
+                .contains("side trip: stage 3b, add elsewhere", "next: stage 3c, build an image");
+        assertThat(toy.learn())
+                .contains("main road: 1 of 3 stages, about 2 hours to go\n  3[#..]\n");
     }
 
     @Test
     void neverCountsACheckThatCouldNotRunAsGreen() {
-        assertThat(toy.learn("solution", "3", "--take")).doesNotContain("every stage is green");
+        assertThat(toy.learn("solution", "3", "--take")).contains("not checked yet: Stage 3c");
 
         assertThat(toy.learn("check", "3"))
                 .startsWith("2\n")
                 .contains("not checked: stage 3c, build an image\n  no Docker\n")
                 .contains("(its one test)\n  its optional part was not checked: no cluster\n")
-                .contains("every other stage is green");
-        assertThat(toy.learn("status")).contains("[##!#] 3 of 4");
+                .contains("next: ./learn exam");
+        assertThat(toy.learn("status")).contains("3[#!#]");
         assertThat(toy.learn("prove", "3c"))
                 .startsWith("1\nnot checked: stage 3c")
                 .contains("not proven");
@@ -83,20 +84,29 @@ final class StagesTest {
     }
 
     @Test
-    void needsOnlyOneRoadToRaft() throws IOException {
-        toy.write("ch03-toy/README.md", "");
-        toy.write("ch08-raft/pom.xml", "");
-        toy.write("ch08-raft/README.md", "### Stage 8a: vote\n### Stage 8h: apply\n");
-        toy.write("ch08-raft/answer/mylog/consensus/Main.java", "");
+    void letsNoStageBlockAnotherThatDoesNotNeedIt() throws IOException {
+        toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
+        toy.write(PROJECT + SUM.replace("Sum", "Extra"), "half a class {");
+
+        assertThat(toy.learn("check", "3a"))
+                .startsWith("0\nleft out: stage 3b, which is not needed here; it does not compile")
+                .contains("green: stage 3a");
+        assertThat(toy.learn("check", "3b")).startsWith("2\n").contains("Extra.java:1");
+
+        toy.write(PROJECT + SUM, "half a class {");
+        assertThat(toy.learn("check", "3c")).startsWith("2\n").contains("Sum.java:1");
+    }
+
+    @Test
+    void findsAStageThatNeedsMoreThanTheMapSays() throws IOException {
         toy.write(
-                "ch08-raft/from-scratch/README.md",
-                "### Stage 8r: all of it\n<!-- writes: src/main/java/mylog/raft/ -->\n");
-        toy.write("ch08-raft/hints/8a.md", "## 1\nonce a term\n");
-        assertThat(toy.learn("hint", "8.7")).contains("for stage 8a", "once a term");
-        assertThat(toy.learn("status")).contains("0 of 2; optional: 8r", "next: stage 8a");
+                "ch03-toy/answer/mylog/toy/Extra.java",
+                "package mylog.toy; class Extra { static int value() { return Sum.value(); } }");
+        assertThat(toy.learn("prove", "3b")).startsWith("0\n");
 
-        assertThat(toy.learn("solution", "8r", "--take")).contains("next: stage 8h");
+        toy.write("tools/course/map.txt", "3a 1\n3b 1\n3c 1\n3d 1\n");
 
-        assertThat(toy.learn("status")).contains("[#.] 1 of 2; optional: 8a");
+        assertThat(toy.learn("prove", "3b"))
+                .startsWith("1\nthe answer with only what the map says");
     }
 }

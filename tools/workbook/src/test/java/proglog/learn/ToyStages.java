@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Stages for a [ToyCourse], and a reader's new project: 3a is Java with a score, 3b is optional,
-/// 3c is a Dockerfile that needs a runtime, and 3d is a manifest.
+/// Stages for a [ToyCourse], and a reader's new project: 3a is Java with a score, 3b is a side
+/// trip, 3c is a Dockerfile that needs a runtime, and 3d is a manifest.
 final class ToyStages {
 
     static final String PROJECT = "my-proglog/";
@@ -14,7 +14,7 @@ final class ToyStages {
     private static final String LESSON =
             """
             ### Stage 3a: add
-            ### Stage 3b: add elsewhere (optional)
+            ### Stage 3b: add elsewhere (side trip)
 
             <!-- writes: Extra.java -->
             ### Stage 3c: build an image (needs Docker)
@@ -23,12 +23,24 @@ final class ToyStages {
             <!-- writes: k8s/ -->
             """;
 
+    private static final String MAP =
+            """
+            main road
+            3a  30
+            3c  60  needs 3a
+            3d  45
+
+            side trip: elsewhere
+            3b  20  needs 3a
+            """;
+
     private ToyStages() {}
 
     static ToyCourse in(Path root) throws IOException {
         ToyCourse toy = ToyCourse.in(root);
         toy.write("ch03-toy/README.md", toy.read("ch03-toy/README.md") + LESSON);
         toy.write("tools/course/pom.xml", "");
+        toy.write("tools/course/map.txt", MAP);
         toy.write("tools/course/src/Nothing.java", "");
         toy.isBuilt("tools/course");
         writeStarterAndAnswer(toy);

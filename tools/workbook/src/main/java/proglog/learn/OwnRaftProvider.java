@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// Offers the Raft that a reader wrote from an empty class to the production server, whose engine
 /// `course` looks for a provider of `RaftCore.Factory`.
-final class SecondRoad {
+final class OwnRaftProvider {
 
     private static final String PROVIDER =
             """
@@ -19,10 +19,10 @@ final class SecondRoad {
             }
             """;
 
-    private SecondRoad() {}
+    private OwnRaftProvider() {}
 
     /// Writes the provider into `folder`, and returns that folder for a node's class path.
-    static Path provider(ClassPath project, Path folder) {
+    static Path writeTo(ClassPath project, Path folder) {
         try (Compilation compilation = Compilation.on(project)) {
             compilation
                     .compile(Map.of("MyRaftProvider.java", PROVIDER), folder)

@@ -1,0 +1,110 @@
+package proglog.learn;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The map of the course, from `tools/course/map.txt`: which way each stage is on, how long it
+/// takes, and which stages it needs. Immutable.
+///
+/// A way is the main road, what the full road adds to the main road, or a side trip. The order of
+/// the stages on a road is that of the lessons.
+record CourseMap(List<Stage> stages, Map<String, Place> places) {
+
+    static final String MAIN = "main road";
+    static final String FULL = "full road";
+
+    private static final String FILE = "tools/course/map.txt";
+    private static final String TRIP = "side trip: ";
+    private static final Pattern PLACE =
+            Pattern.compile("(\\w+) +(\\d+)(?: +needs((?: +\\d\\w+)+))?(?: +from +(\\w+))?");
+
+    /// One line of the map.
+    ///
+    /// @param way [#MAIN], [#FULL], or the name of a side trip
+    /// @param origin the stage that this one was a part of in an earlier version
+    record Place(String way, int minutes, List<String> needs, Optional<String> origin) {}
+
+    static CourseMap of(Course course) {
+        Path file = course.root().resolve(FILE);
+        Map<String, Place> places = new LinkedHashMap<>();
+        String way = MAIN;
+        for (String line : Chapter.read(file).lines().map(String::strip).toList()) {
+            Matcher place = PLACE.matcher(line);
+            if (place.matches()) {
+                places.put(place.group(1), place(way, place));
+            } else if (line.equals(MAIN) || line.equals(FULL) || line.startsWith(TRIP)) {
+                way = line.replace(TRIP, "");
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                throw new StuckException("%s has an invalid line: %s".formatted(FILE, line));
+            }
+        }
+        return new CourseMap(course.stages(), places);
+    }
+
+    private static Place place(String way, Matcher line) {
+        String needs = line.group(3);
+        return new Place(
+                way,
+                Integer.parseInt(line.group(2)),
+                needs == null ? List.of() : List.of(needs.strip().split(" +")),
+                Optional.ofNullable(line.group(4)));
+    }
+
+    Place place(Stage stage) {
+        Place place = places.get(stage.id());
+        if (place == null) {
+            throw new StuckException("%s has no line for %s".formatted(FILE, stage.name()));
+        }
+        return place;
+    }
+
+    Optional<Stage> stage(String id) {
+        return stages.stream().filter(stage -> stage.id().equals(id)).findFirst();
+    }
+
+    /// The stages of one way.
+    List<Stage> on(String way) {
+        return stages.stream().filter(stage -> place(stage).way().equals(way)).toList();
+    }
+
+    List<String> sideTrips() {
+        return places.values().stream()
+                .map(Place::way)
+                .distinct()
+                .filter(way -> !way.equals(MAIN) && !way.equals(FULL))
+                .toList();
+    }
+
+    /// The stages that the line of `stage` names as needed.
+    List<Stage> needs(Stage stage) {
+        return stages.stream().filter(other -> place(stage).needs().contains(other.id())).toList();
+    }
+
+    /// `some` stages and all that they need, directly or not, in the order of the course.
+    List<Stage> withNeeds(List<Stage> some) {
+        List<Stage> more =
+                stages.stream()
+                        .filter(stage ->
+                                some.contains(stage)
+                                        || some.stream()
+                                                .anyMatch(one ->
+                                                        place(one).needs().contains(stage.id())))
+                        .toList();
+        return more.equals(some) ? more : withNeeds(more);
+    }
+
+    /// The estimate for these stages in words: `45 minutes`, `1.5 hours`, `21 hours`.
+    String time(List<Stage> some) {
+        int minutes = some.stream().mapToInt(stage -> place(stage).minutes()).sum();
+        if (minutes < 90) {
+            return minutes + " minutes";
+        }
+        long halves = minutes < 600 ? Math.round(minutes / 30.0) : 2 * Math.round(minutes / 60.0);
+        return halves / 2 + (halves % 2 == 0 ? "" : ".5") + " hours";
+    }
+}

@@ -1,0 +1,139 @@
+package proglog.learn;
+
+import static proglog.learn.CourseMap.FULL;
+import static proglog.learn.CourseMap.MAIN;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The road that the reader has chosen, and the reader's place on it. For one thread only.
+///
+/// The place is the stage of the road that was checked last, so a skipped stage stays behind the
+/// reader. A check of any other stage begins a detour, which lasts until its stages are green or
+/// the reader checks a stage of the road again.
+record Road(Route route, Progress progress) {
+
+    private static final String CHOSEN = "road";
+    private static final String PLACE = "road.place";
+    private static final String DETOUR = "road.detour";
+
+    // Before there was a map, a reader's place was a chapter, and one stage was optional.
+    private static final String EARLIER_PLACE = "stages.at";
+    private static final String EARLIER_OPTIONAL = "3i";
+
+    /// [CourseMap#MAIN] or [CourseMap#FULL].
+    String name() {
+        return progress.get(CHOSEN).orElse(MAIN);
+    }
+
+    /// Puts the reader at the first open stage of another road.
+    void choose(String name) {
+        if (!name.equals(name())) {
+            progress.remove(PLACE);
+        }
+        progress.put(CHOSEN, name);
+        progress.remove(DETOUR);
+    }
+
+    /// Puts a reader who began before there was a map on the full road, at the stage that was next.
+    void adoptEarlierPlace() {
+        Optional<Integer> chapter = progress.get(EARLIER_PLACE).map(Integer::valueOf);
+        if (chapter.isEmpty() || progress.get(CHOSEN).isPresent()) {
+            return;
+        }
+        progress.put(CHOSEN, FULL);
+        boolean isOwn = route.hasChosenOwnRaft();
+        List<Stage> open =
+                route.map().stages().stream()
+                        .filter(stage -> route.isOpen(stage) && !route.isMissing(stage))
+                        .filter(stage -> !stage.id().equals(EARLIER_OPTIONAL))
+                        .filter(stage -> !(isOwn ? stage.isOfGuidedRaft() : stage.isOfOwnRaft()))
+                        .toList();
+        Stream.concat(
+                        open.stream().filter(stage -> stage.chapter().number() >= chapter.get()),
+                        open.stream())
+                .findFirst()
+                .ifPresent(next -> {
+                    passBy(next);
+                    goTo(next);
+                });
+    }
+
+    boolean has(Stage stage) {
+        if (stage.isOfRaft()) {
+            return stage.isOfOwnRaft() == route.usesOwnRaft();
+        }
+        String way = route.map().place(stage).way();
+        return way.equals(MAIN) || way.equals(name());
+    }
+
+    List<Stage> stages() {
+        return route.map().stages().stream().filter(this::has).toList();
+    }
+
+    /// The stages that `./learn check 3` checks: those on the road or, if the road leaves the
+    /// chapter out, on the full road; and any other that the reader has begun.
+    List<Stage> of(Chapter chapter) {
+        List<Stage> all = Stage.of(chapter);
+        List<Stage> onRoad = stages().stream().filter(all::contains).toList();
+        List<Stage> usual = onRoad.isEmpty() ? route.map().on(FULL) : onRoad;
+        Optional<Stage> detour = stored(DETOUR);
+        return all.stream()
+                .filter(stage ->
+                        usual.contains(stage)
+                                || !route.isOpen(stage)
+                                || detour.equals(Optional.of(stage)))
+                .toList();
+    }
+
+    /// Notes that the reader works on `stage`.
+    void goTo(Stage stage) {
+        route.chooseRaft(stage);
+        if (has(stage)) {
+            progress.put(PLACE, stage.id());
+            progress.remove(DETOUR);
+        } else {
+            progress.put(DETOUR, stage.id());
+        }
+    }
+
+    /// Moves the reader forwards to `stage`, and never backwards.
+    void passBy(Stage stage) {
+        if (fromThePlaceOn().contains(stage)) {
+            progress.put(PLACE, stage.id());
+        }
+    }
+
+    private Optional<Stage> stored(String key) {
+        return progress.get(key).flatMap(route.map()::stage);
+    }
+
+    private List<Stage> fromThePlaceOn() {
+        List<Stage> all = route.map().stages();
+        return all.subList(stored(PLACE).map(all::indexOf).orElse(0), all.size());
+    }
+
+    /// The open stages of the road, from the reader's place on.
+    List<Stage> ahead() {
+        List<Stage> later = fromThePlaceOn();
+        return stages().stream().filter(later::contains).filter(route::isOpen).toList();
+    }
+
+    /// The open stages of the road behind the reader's place.
+    List<Stage> skipped() {
+        List<Stage> ahead = ahead();
+        return stages().stream().filter(route::isOpen).filter(one -> !ahead.contains(one)).toList();
+    }
+
+    /// The open stages of the reader's detour: of a side trip, or of one chapter of the full road.
+    List<Stage> detour() {
+        return stored(DETOUR).stream()
+                .flatMap(at ->
+                        route.map().on(route.map().place(at).way()).stream()
+                                .dropWhile(stage -> !stage.equals(at))
+                                .filter(stage -> stage.chapter().equals(at.chapter())))
+                .filter(stage -> route.isOpen(stage) && !has(stage))
+                .toList();
+    }
+}
