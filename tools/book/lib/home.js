@@ -12,7 +12,7 @@ const plain = (text) =>
 // What a chapter is about, in a line
 const ABOUT = {
   1: 'A log in memory that threads share, served over HTTP.',
-  3: 'Files that survive power cuts and torn writes. Many threads share one sync.',
+  3: 'Files that survive power cuts, torn writes and flipped bits.',
   4: 'A typed service that streams both ways, and copes with a slow consumer.',
   5: 'Mutual TLS, then an access list.',
   6: 'A counter, a histogram and a span.',
