@@ -1,6 +1,6 @@
 /// All chapters in one process.
 ///
-/// [Node] opens the parts from the disk up, and closes them from the network down. [Admission]
+/// [Replica] starts the parts from the disk up, and closes them from the network down. [Admission]
 /// joins the two lists of nodes: whom gossip finds, the leader makes a voter. No voter is ever
 /// removed, because gossip cannot tell a dead node from one that restarts.
 ///

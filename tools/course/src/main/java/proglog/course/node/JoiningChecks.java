@@ -21,8 +21,8 @@ public abstract class JoiningChecks extends NodeChecks {
     private static final ClusterNode B = node("b");
     private static final ClusterNode C = node("c");
     private static final String RUN =
-            "Start Gossip with the tag '<raft address> <rpc address>'. On every node, call admit"
-                    + " with gossip.members() every 100 ms, until the node stops.";
+            "Start the gossip with the tag '<raft address> <rpc address>'. On every node, call"
+                    + " admit with gossip.members() every 100 ms, until the node stops.";
 
     /// One round of the reader's admission.
     protected abstract void admit(Consensus<?> raft, Map<String, String> members) throws Exception;
@@ -182,7 +182,8 @@ public abstract class JoiningChecks extends NodeChecks {
 
     @Test
     void aStartWithoutGossipLeavesNothingOpen(@TempDir Path folder) throws IOException {
-        String advice = "If Gossip fails to start, close the other parts, and throw the failure.";
+        String advice =
+                "If the gossip fails to start, close the other parts, and throw the failure.";
         WatchedNode a = next(folder);
 
         try (var _ = new DatagramSocket(a.gossipSocket())) {

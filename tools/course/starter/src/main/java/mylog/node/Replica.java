@@ -1,0 +1,39 @@
+package mylog.node;
+
+import io.grpc.ServerBuilder;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import proglog.consensus.Consensus;
+import proglog.course.Log;
+import proglog.course.NodeConfig;
+import proglog.course.RunningNode;
+
+/// A log, the Raft that appends to it, and the server in front of both. [Node] runs one, and from
+/// stage 10d on so does [SecureNode]. Thread-safe.
+public final class Replica implements RunningNode {
+
+    /// Starts Raft on `log`, and then a server of `builder`. If that fails, it closes `log`, too.
+    public static Replica start(NodeConfig config, ServerBuilder<?> builder, Log log)
+            throws IOException {
+        throw new UnsupportedOperationException("stage 10a");
+    }
+
+    /// The Raft that `start` has started.
+    public Consensus<Long> raft() {
+        throw new UnsupportedOperationException("stage 10a");
+    }
+
+    /// Raft's own `failure()`.
+    @Override
+    public CompletableFuture<String> failure() {
+        throw new UnsupportedOperationException("stage 10a");
+    }
+
+    /// Stage 10a: stop the server, and close Raft and the log.
+    ///
+    /// Stage 10c: hand over leadership first, and let accepted calls finish.
+    @Override
+    public void close() throws IOException {
+        throw new UnsupportedOperationException("stage 10a");
+    }
+}
