@@ -105,24 +105,30 @@ final class Route {
         return map.stages().stream().filter(stage -> state(stage) == state).toList();
     }
 
-    /// The stages that `stage` needs, directly or through each other, and that have never been
-    /// green.
-    List<Stage> openNeeds(Stage stage) {
-        List<Stage> open =
-                map.needs(stage).stream()
-                        .map(need -> stage.isOfOwnRaft() ? need : inReadersRaft(need))
-                        .filter(this::isOpen)
-                        .toList();
-        List<Stage> deeper = open.stream().flatMap(need -> openNeeds(need).stream()).toList();
+    /// `stages` and all that they need. For a reader of guided Raft, that stands in for the other.
+    List<Stage> withNeeds(List<Stage> stages) {
+        List<Stage> needed = map.withNeeds(stages);
+        if (usesOwnRaft()
+                || needed.stream().noneMatch(Stage::isOfOwnRaft)
+                || stages.stream().anyMatch(Stage::isOfOwnRaft)) {
+            return needed;
+        }
         return map.stages().stream()
-                .filter(other -> open.contains(other) || deeper.contains(other))
+                .filter(stage -> stage.isOfRaft() ? stage.isOfGuidedRaft() : needed.contains(stage))
                 .toList();
     }
 
-    private Stage inReadersRaft(Stage need) {
-        return need.isOfOwnRaft() && !usesOwnRaft()
-                ? map.stages().stream().filter(Stage::isOfGuidedRaft).toList().getLast()
-                : need;
+    /// The stages that `stage` needs, directly or through others, and that the project has no
+    /// answer to. A green stage answers the earlier stages in its files, too.
+    List<Stage> openNeeds(Stage stage) {
+        List<Stage> answered =
+                map.stages().stream()
+                        .filter(other -> !isOpen(other))
+                        .flatMap(other -> other.earlierInItsFiles().stream())
+                        .toList();
+        return withNeeds(List.of(stage)).stream()
+                .filter(other -> !other.equals(stage) && isOpen(other) && !answered.contains(other))
+                .toList();
     }
 
     /// Notes which Raft the reader works on, if `stage` is a part of one.

@@ -50,15 +50,7 @@ record StageCompilation(
                 project.stages().stream()
                         .filter(stage -> project.answers().isWrittenIn(stage).test(file))
                         .toList();
-        Route route = project.route();
-        List<Stage> needed = route.map().withNeeds(stages);
-        boolean needsRaft = needed.stream().anyMatch(Stage::isOfOwnRaft);
-        Predicate<Stage> isUsed =
-                stage ->
-                        stage.isOfRaft()
-                                ? needsRaft && route.road().has(stage)
-                                : needed.contains(stage);
-        boolean isNeeded = writers.stream().anyMatch(isUsed.or(stages::contains));
+        boolean isNeeded = project.route().withNeeds(stages).stream().anyMatch(writers::contains);
         return isNeeded ? Optional.empty() : writers.stream().findFirst();
     }
 }

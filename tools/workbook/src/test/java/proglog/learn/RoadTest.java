@@ -88,6 +88,13 @@ final class RoadTest {
     }
 
     @Test
+    void offersWhatATakenAnswerNeeds() {
+        assertThat(toy.learn("solution", "3c", "--take")).contains("next: stage 3a");
+
+        assertThat(check("3d", Route.State.OPEN)).contains("stage 3d needs 3a");
+    }
+
+    @Test
     void staysOnADetourUntilItIsGreenOrTheReaderReturns() {
         check("3a", Route.State.GREEN);
 
