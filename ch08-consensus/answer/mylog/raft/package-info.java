@@ -1,7 +1,7 @@
-/// Raft from an empty class: the answer to stages 8r to 8v.
+/// Raft from an empty class: the answer to stages 8r to 8w.
 ///
-/// [MyRaft] has the rules of figure 2, with one countdown for both timers. [RaftLog] keeps the
-/// entries in memory and on the disk alike. A leader sends a follower's entries again with each
+/// [MyRaft] has the rules of figures 2 and 13, with one countdown for both timers. [RaftLog] keeps
+/// the entries in memory and on the disk alike. A leader sends a follower's entries again with each
 /// heartbeat until they are acknowledged, and goes back by one entry for each conflict.
 @NullMarked
 package mylog.raft;

@@ -107,12 +107,14 @@ public final class Raft implements RaftCore {
 
     /// A snapshot of the state machine, whose state after the entry at `index` is `data`. Once it
     /// is stored, call [#compact].
+    @Override
     public Snapshot snapshot(long index, Bytes data) {
         EntryLog log = state.log();
         return new Snapshot(index, log.termAt(index), log.votersAt(index), data);
     }
 
     /// Discards the entries that `snapshot` covers. The snapshot must be durable.
+    @Override
     public void compact(Snapshot snapshot) {
         if (snapshot.lastIncludedIndex() > state.log().snapshot().lastIncludedIndex()) {
             state.log().compact(snapshot);

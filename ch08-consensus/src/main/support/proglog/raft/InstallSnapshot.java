@@ -26,6 +26,28 @@ public record InstallSnapshot(
         long call)
         implements Message.Request {
 
+    /// A whole snapshot in one message.
+    public InstallSnapshot(long term, String leaderId, Snapshot snapshot, long call) {
+        this(
+                term,
+                leaderId,
+                snapshot.lastIncludedIndex(),
+                snapshot.lastIncludedTerm(),
+                snapshot.voters(),
+                0,
+                snapshot.data(),
+                true,
+                call);
+    }
+
+    /// The snapshot of a message that carries a whole one.
+    public Snapshot snapshot() {
+        if (offset != 0 || !done) {
+            throw new IllegalStateException("this message has only a chunk of its snapshot");
+        }
+        return new Snapshot(lastIncludedIndex, lastIncludedTerm, voters, data);
+    }
+
     @Override
     public String from() {
         return leaderId;

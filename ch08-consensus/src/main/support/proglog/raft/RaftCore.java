@@ -47,6 +47,17 @@ public sealed interface RaftCore permits Raft, RaftDriver {
     /// and the other one votes.
     boolean transferLeadership(String server);
 
+    /// Whether [#compact] may be called. A reader's Raft keeps its whole log before stage 8w.
+    default boolean takesSnapshots() {
+        return true;
+    }
+
+    /// See [Raft#snapshot].
+    Snapshot snapshot(long index, Bytes data);
+
+    /// See [Raft#compact].
+    void compact(Snapshot snapshot);
+
     /// What is to be done because of all inputs since the last call.
     Output output();
 

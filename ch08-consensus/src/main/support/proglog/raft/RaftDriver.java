@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import proglog.Bytes;
 
@@ -19,8 +20,9 @@ import proglog.Bytes;
 /// - A change of the voters is a proposal, made when the last change and an entry of this term are
 ///   committed. A new voter counts at once, before it has caught up. A leader cannot remove itself.
 /// - A transfer of leadership gives the chosen server ticks until its election timeout elapses.
+/// - A large snapshot travels in [SnapshotChunks].
 ///
-/// There are no snapshots, so the log only grows.
+/// The log only grows, unless the server is a [RaftServer.WithSnapshots].
 public final class RaftDriver implements RaftCore {
 
     private static final int ENTRY_BYTES = 20; // of the simulator's entries
@@ -31,6 +33,7 @@ public final class RaftDriver implements RaftCore {
     private final String id;
     private final ServerEffects effects;
     private final RaftServer server;
+    private final SnapshotChunks chunks;
     private final long tickMillis;
     private final int maxEntries;
     private long wakeAtMillis;
@@ -54,28 +57,40 @@ public final class RaftDriver implements RaftCore {
             RaftConfig config,
             RandomGenerator random,
             long nowMillis) {
-        if (stored.snapshot().lastIncludedIndex() > 0) {
-            throw new IllegalArgumentException(
-                    ("the files of %s have a snapshot, so they are another Raft's: use a new"
-                                    + " directory")
-                            .formatted(id));
-        }
         this.id = id;
         this.effects = new ServerEffects(id, stored);
         this.tickMillis = Math.max(1, config.electionTimeoutMillis() / ELECTION_TICKS);
         this.maxEntries = Math.clamp(config.maxMessageBytes() / ENTRY_BYTES, 1, MOST_ENTRIES);
         this.wakeAtMillis = nowMillis + tickMillis;
-        this.server =
-                factory.start(
-                        new RaftServer.Start(
-                                id,
-                                stored.snapshot().voters().servers(),
-                                stored.currentTerm(),
-                                stored.votedFor(),
-                                List.copyOf(stored.entries()),
-                                maxEntries,
-                                random),
-                        effects);
+        this.chunks = new SnapshotChunks(id);
+        // An empty start shows what the server is, before a log without its beginning confuses it.
+        if (stored.snapshot().lastIncludedIndex() > 0
+                && !(start(
+                                factory,
+                                PersistentState.initial(VoterSet.of(id)),
+                                new SplittableRandom(0))
+                        instanceof RaftServer.WithSnapshots)) {
+            throw new IllegalArgumentException(
+                    ("the files of %s begin with a snapshot, and this Raft has no snapshots: write"
+                                    + " stage 8w, or use a new directory")
+                            .formatted(id));
+        }
+        this.server = start(factory, stored, random);
+    }
+
+    private RaftServer start(
+            RaftServer.Factory factory, PersistentState stored, RandomGenerator random) {
+        return factory.start(
+                new RaftServer.Start(
+                        id,
+                        stored.snapshot().voters().servers(),
+                        stored.currentTerm(),
+                        stored.votedFor(),
+                        List.copyOf(stored.entries()),
+                        maxEntries,
+                        random,
+                        stored.snapshot()),
+                effects);
     }
 
     /// Starts a driver around each server that `factory` makes.
@@ -96,6 +111,7 @@ public final class RaftDriver implements RaftCore {
         ticks++;
         server.tick();
         noteTerm();
+        chunks.tick(ticks, term, log().voters());
     }
 
     @Override
@@ -112,7 +128,14 @@ public final class RaftDriver implements RaftCore {
             case RequestVote request when isDisruptive(request) -> {}
             case RequestVote _, RequestVote.Reply _, AppendEntries _, AppendEntries.Reply _ ->
                     deliver(message);
-            case PreVote _, PreVote.Reply _, InstallSnapshot _, InstallSnapshot.Reply _ -> {}
+            case InstallSnapshot chunk when takesSnapshots() ->
+                    chunks.collect(chunk).ifPresent(this::deliver);
+            case InstallSnapshot chunk ->
+                    throw new IllegalStateException(
+                            "%s sends a snapshot, and the Raft of %s has no snapshots: write stage 8w"
+                                    .formatted(chunk.from(), id));
+            case InstallSnapshot.Reply reply -> chunks.proceed(reply);
+            case PreVote _, PreVote.Reply _ -> {}
         }
     }
 
@@ -131,13 +154,15 @@ public final class RaftDriver implements RaftCore {
     private void deliver(Message message) {
         effects.deliver(message, server);
         noteTerm();
-        if (message.term() == term && message instanceof AppendEntries) {
+        if (message.term() == term
+                && (message instanceof AppendEntries || message instanceof InstallSnapshot)) {
             followed = message.from();
             heardTicks = ticks;
         } else if (message.term() == term
                 && message instanceof AppendEntries.Reply reply
                 && reply.success()) {
             matchIndexes.merge(reply.from(), reply.matchIndex(), Math::max);
+            chunks.acknowledged(reply.from(), reply.matchIndex());
         }
     }
 
@@ -225,6 +250,31 @@ public final class RaftDriver implements RaftCore {
     }
 
     @Override
+    public boolean takesSnapshots() {
+        return server instanceof RaftServer.WithSnapshots;
+    }
+
+    @Override
+    public Snapshot snapshot(long index, Bytes data) {
+        return new Snapshot(index, log().termAt(index), log().votersAt(index), data);
+    }
+
+    @Override
+    public void compact(Snapshot snapshot) {
+        long index = snapshot.lastIncludedIndex();
+        if (server instanceof RaftServer.WithSnapshots compacting
+                && index > log().snapshot().lastIncludedIndex()) {
+            compacting.compact(index, snapshot.data());
+            if (!log().snapshot().equals(snapshot)) {
+                throw new IllegalStateException(
+                        ("compact returns, and has not written a snapshot with the given state up"
+                                        + " to index %s. The written one ends at index %s")
+                                .formatted(index, log().snapshot().lastIncludedIndex()));
+            }
+        }
+    }
+
+    @Override
     public Output output() {
         if (ticks < transferEndTicks
                 && matchIndexes.getOrDefault(successor, -1L) == log().lastIndex()) {
@@ -238,7 +288,7 @@ public final class RaftDriver implements RaftCore {
         while (!reads.isEmpty() && reads.getFirst().index() <= commitIndex()) {
             answer(reads.removeFirst());
         }
-        return effects.output(ServerEffects.take(answers));
+        return effects.output(ServerEffects.take(answers), chunks::outgoing);
     }
 
     private void answer(Read read) {

@@ -1,9 +1,12 @@
 package proglog.raft;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.function.UnaryOperator;
 
 /// Turns what a [RaftServer] does into an [Output], and concludes from it what the server is. Not
 /// thread-safe.
@@ -13,7 +16,7 @@ import java.util.Optional;
 final class ServerEffects implements RaftServer.Host {
 
     private final String id;
-    private final EntryLog log;
+    private EntryLog log;
     private long term;
     private String votedFor;
     private long storedTerm; // is on the disk
@@ -25,7 +28,11 @@ final class ServerEffects implements RaftServer.Host {
     private long storedWrites;
     private long applied; // by the server
     private long commitIndex; // of that, what waits for no write
-    private long handedOut; // of that, what was in an output
+
+    // These wait for an output. A snapshot may have taken the entries out of the log by then.
+    private Optional<Snapshot> installed = Optional.empty();
+    private final List<LogEntry> unsaved = new ArrayList<>();
+    private final Queue<LogEntry> unapplied = new ArrayDeque<>();
     private final List<OutgoingMessage> messages = new ArrayList<>();
     private final List<OutgoingMessage> messagesOnceStored = new ArrayList<>();
     private long countAtOutput;
@@ -36,6 +43,8 @@ final class ServerEffects implements RaftServer.Host {
         this.term = stored.currentTerm();
         this.storedTerm = term;
         this.votedFor = stored.votedFor();
+        this.applied = snapshotIndex();
+        this.commitIndex = applied;
     }
 
     @Override
@@ -51,6 +60,8 @@ final class ServerEffects implements RaftServer.Host {
         if (message instanceof AppendEntries request) {
             leaderTerm = request.term();
             sent = withOwnList(request);
+        } else if (message instanceof InstallSnapshot) {
+            leaderTerm = message.term();
         } else if (message instanceof RequestVote) {
             candidateTerm = message.term();
         }
@@ -92,10 +103,19 @@ final class ServerEffects implements RaftServer.Host {
                             + " the written log ends at index %s",
                     entry.index(),
                     log.lastIndex());
+            require(
+                    entry.index() > snapshotIndex(),
+                    "index %s is written, and the snapshot has replaced the log up to index %s",
+                    entry.index(),
+                    snapshotIndex());
             boolean cutsOff = i == entries.size() - 1 && entry.index() < log.lastIndex();
             if (cutsOff || !has(entry)) {
                 log.deleteFrom(entry.index());
                 log.append(entry);
+                while (!unsaved.isEmpty() && unsaved.getLast().index() >= entry.index()) {
+                    unsaved.removeLast();
+                }
+                unsaved.add(entry);
                 leaderTerm = isCopying ? leaderTerm : entry.term();
                 written();
             }
@@ -103,16 +123,70 @@ final class ServerEffects implements RaftServer.Host {
     }
 
     @Override
+    public void writeSnapshot(Snapshot snapshot) {
+        long index = snapshot.lastIncludedIndex();
+        require(
+                index >= snapshotIndex(),
+                "a snapshot up to index %s is written over one up to index %s, so the entries"
+                        + " between them are lost. A snapshot can arrive late",
+                index,
+                snapshotIndex());
+        if (log.contains(index, snapshot.lastIncludedTerm())) {
+            discardUpTo(snapshot);
+            return;
+        }
+        require(
+                index > applied,
+                "the snapshot ends at index %s with term %s, and the entry that was applied there"
+                        + " has another term",
+                index,
+                snapshot.lastIncludedTerm());
+        log = new EntryLog(snapshot, List.of());
+        installed = Optional.of(snapshot);
+        unsaved.clear();
+        unapplied.clear();
+        applied = index;
+        written();
+    }
+
+    // An output's snapshot would delete the later entries too, which may be acknowledged. So the
+    // disk keeps what it has until the node takes a snapshot, and the entries give the same state.
+    private void discardUpTo(Snapshot snapshot) {
+        long index = snapshot.lastIncludedIndex();
+        if (index == snapshotIndex()) {
+            return;
+        }
+        require(
+                snapshot.voters().equals(log.votersAt(index)),
+                "the snapshot names the voters {%s}, and at its last index, %s, the voters are"
+                        + " {%s}. A later change may still be deleted",
+                snapshot.voters(),
+                index,
+                log.votersAt(index));
+        while (applied < index) {
+            apply(log.get(applied + 1));
+        }
+        log = new EntryLog(snapshot, log.from(index + 1, Integer.MAX_VALUE));
+        count++;
+    }
+
+    private long snapshotIndex() {
+        return log.snapshot().lastIncludedIndex();
+    }
+
+    @Override
     public void apply(LogEntry entry) {
         require(
                 entry.index() == applied + 1,
                 "index %s is applied, and the next is %s: after each start, apply every entry once,"
-                        + " from index 1 on",
+                        + " %s",
                 entry.index(),
-                applied + 1);
+                applied + 1,
+                snapshotIndex() == 0 ? "from index 1 on" : "unless a snapshot covers it");
         require(has(entry), "index %s is applied before it is written", entry.index());
         count++;
         applied++;
+        unapplied.add(entry);
         commitIndex = isWriting() ? commitIndex : applied;
     }
 
@@ -138,12 +212,13 @@ final class ServerEffects implements RaftServer.Host {
 
     /// Gives `server` a message.
     void deliver(Message message, RaftServer server) {
-        isCopying = message instanceof AppendEntries;
+        isCopying = message instanceof AppendEntries || message instanceof InstallSnapshot;
         server.receive(message);
         isCopying = false;
     }
 
-    Output output(List<ReadIndex.Reply> reads) {
+    /// @param carrier makes the messages that leave the node out of those that the server has sent
+    Output output(List<ReadIndex.Reply> reads, UnaryOperator<List<OutgoingMessage>> carrier) {
         if (isWriting() && count > countAtOutput) {
             // As in Raft, the server's own disk answers like a follower.
             Message receipt = new AppendEntries.Reply(term, id, true, applied, writes);
@@ -151,15 +226,17 @@ final class ServerEffects implements RaftServer.Host {
         }
         countAtOutput = count;
         List<LogEntry> committed = new ArrayList<>();
-        while (handedOut < commitIndex) {
-            committed.add(log.get(++handedOut));
+        while (!unapplied.isEmpty() && unapplied.element().index() <= commitIndex) {
+            committed.add(unapplied.remove());
         }
+        Optional<Snapshot> snapshot = installed;
+        installed = Optional.empty();
         return new Output(
                 term,
                 votedFor,
-                Optional.empty(),
-                log.takeUnsaved(),
-                take(messages),
+                snapshot,
+                take(unsaved),
+                carrier.apply(take(messages)),
                 committed,
                 reads,
                 take(messagesOnceStored));

@@ -8,7 +8,6 @@ import proglog.consensus.Leadership;
 import proglog.consensus.engine.CurrentLeadership;
 import proglog.consensus.engine.PendingRequests;
 import proglog.raft.Output;
-import proglog.raft.Raft;
 import proglog.raft.RaftCore;
 
 /// What Raft's thread does for the callers of this node: their commands, reads and changes, and
@@ -86,7 +85,7 @@ final class CallerDuties<R> implements RaftThread.Duties {
         // A caller whose call has ended sees what has changed.
         reads.end(applier);
         changes.proceed(raft);
-        if (raft instanceof Raft) { // a RaftDriver keeps its whole log
+        if (raft.takesSnapshots()) {
             snapshots.proceed();
         }
     }

@@ -9,7 +9,6 @@ import org.slf4j.LoggerFactory;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.raft.LogEntry;
-import proglog.raft.Raft;
 import proglog.raft.RaftCore;
 import proglog.raft.Snapshot;
 
@@ -95,9 +94,9 @@ final class Snapshots {
         });
     }
 
-    private void store(RaftCore core, long index, Bytes state, CompletableFuture<Void> done) {
+    private void store(RaftCore raft, long index, Bytes state, CompletableFuture<Void> done) {
         isUnderWay = false;
-        if (!(core instanceof Raft raft)) {
+        if (!raft.takesSnapshots()) {
             done.completeExceptionally(
                     new LogUnavailableException("no snapshot: this Raft keeps its whole log"));
             return;

@@ -3,6 +3,7 @@ package proglog.raft.sim;
 import java.util.HashMap;
 import java.util.Map;
 import proglog.raft.AppendEntries;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.RaftRole;
 
@@ -29,6 +30,8 @@ final class CatchUpRule {
             if (sent.message() instanceof AppendEntries request) {
                 latest.put(sent.to(), request);
                 waitingSinceTicks.remove(sent.to());
+            } else if (sent.message() instanceof InstallSnapshot) {
+                latest.remove(sent.to());
             }
         }
         latest.keySet().retainAll(move.raft.log().voters().servers());

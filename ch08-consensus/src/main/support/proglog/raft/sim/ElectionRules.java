@@ -87,7 +87,7 @@ final class ElectionRules {
             hasWon = false;
             hasLost = false;
         }
-        hasLost |= move.received(AppendEntries.class).filter(m -> m.term() == term).isPresent();
+        hasLost |= move.received.filter(Move::isOfLeader).filter(m -> m.term() == term).isPresent();
         boolean isVote =
                 move.received(RequestVote.Reply.class)
                         .filter(reply -> reply.term() == term && reply.voteGranted())

@@ -47,7 +47,7 @@ final class MessageNarrator {
             case PreVote _ -> "%s asks %s for a pre-vote.".formatted(from, name);
             case InstallSnapshot request ->
                     request.done()
-                            ? "%s has all of a snapshot from %s.".formatted(name, from)
+                            ? snapshot(request)
                             : "%s has a part of a snapshot from %s.".formatted(name, from);
             case TimeoutNow _ ->
                     "%s hands leadership over to %s%s.".formatted(from, name, election());
@@ -129,6 +129,17 @@ final class MessageNarrator {
                 ? "%s deletes its log from index %s on. Then it appends %s from %s."
                         .formatted(name, same + 1, range, leader)
                 : "%s appends %s from %s.".formatted(name, range, leader);
+    }
+
+    private String snapshot(InstallSnapshot request) {
+        long index = request.lastIncludedIndex();
+        String gets =
+                "%s gets a snapshot up to index %s of term %s from %s"
+                        .formatted(name, index, request.lastIncludedTerm(), request.from());
+        if (before.has(index, request.lastIncludedTerm())) {
+            return gets + ", and has that already.";
+        }
+        return gets + (after.discarded() == index ? ", which replaces its whole log." : ".");
     }
 
     private static String range(long first, long last) {

@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import proglog.raft.AppendEntries;
 import proglog.raft.EntryLog;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.Message;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
 import proglog.raft.RequestVote;
+import proglog.raft.Snapshot;
 
 /// One step of a server, as a [Referee] sees it: how the server stood before, what went in, what
 /// came out, and the first rule that this broke. Not thread-safe.
@@ -22,6 +24,7 @@ final class Move {
     final String votedFor;
     final RaftRole role;
     final List<String> voters;
+    final Snapshot snapshot;
     final long lastIndex;
     final long lastTerm;
     final boolean hadPrevious; // the entry before those of a received AppendEntries
@@ -41,6 +44,7 @@ final class Move {
         this.votedFor = raft.votedFor();
         this.role = raft.role();
         this.voters = log.voters().servers();
+        this.snapshot = log.snapshot();
         this.lastIndex = log.lastIndex();
         this.lastTerm = log.lastTerm();
         Optional<AppendEntries> entries = received(AppendEntries.class);
@@ -59,6 +63,11 @@ final class Move {
         EntryLog log = raft.log();
         return (index >= 0 && index < log.snapshot().lastIncludedIndex())
                 || (index >= 0 && index <= log.lastIndex() && log.termAt(index) == ofTerm);
+    }
+
+    /// Whether `message` is one that only a leader sends, and that counts as its heartbeat.
+    static boolean isOfLeader(Message message) {
+        return message instanceof AppendEntries || message instanceof InstallSnapshot;
     }
 
     <T extends Message> Optional<T> received(Class<T> type) {

@@ -82,6 +82,12 @@ final class Narrator {
     }
 
     private String snapshot() {
+        if (after.discarded() == before.discarded()
+                && move.activity().isPresent()
+                && before.commitIndex() > before.discarded()) {
+            return "%s is told to compact its log up to index %s."
+                    .formatted(name, before.commitIndex());
+        }
         return after.discarded() > before.discarded()
                 ? "%s replaces its log up to index %s by a snapshot."
                         .formatted(name, after.discarded())

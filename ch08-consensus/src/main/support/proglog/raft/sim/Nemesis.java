@@ -35,6 +35,10 @@ final class Nemesis {
             troubles.add(Trouble.CHANGE_VOTERS);
             kinds.add(Trouble.CHANGE_VOTERS);
         }
+        if (kinds.contains(Trouble.SNAPSHOT)
+                && cluster.server(setup.servers().getFirst()).countsTicks()) {
+            troubles.add(Trouble.SNAPSHOT); // the runs of the earlier scopes have tried the rest
+        }
         for (int more = 1 + random.nextInt(5); more > 0; more--) {
             troubles.add(kinds.get(random.nextInt(kinds.size())));
         }

@@ -34,7 +34,7 @@ final class Probes {
             case NEW_LEADERS -> all.newLeaders();
             case CRASHES -> all.crashes();
             case VOTERS -> all.voters();
-            case SNAPSHOTS -> {}
+            case SNAPSHOTS -> SnapshotProbes.addTo(all);
         }
         return all.probes;
     }
@@ -133,7 +133,7 @@ final class Probes {
         return probe(name, 3, 3);
     }
 
-    private Probe probe(String name, int servers, int voters) {
+    Probe probe(String name, int servers, int voters) {
         Probe probe =
                 new Probe(
                         new Setup(
@@ -169,47 +169,47 @@ final class Probes {
             return Story.of(setup, happened);
         }
 
-        private Probe then(ClusterStep step) {
+        Probe then(ClusterStep step) {
             steps.add(new TimedStep(0, step));
             return this;
         }
 
-        private Probe wake() {
+        Probe wake() {
             return then(new ClusterStep.Wake("a"));
         }
 
-        private Probe ticks() {
+        Probe ticks() {
             for (int i = 0; i < TICKS; i++) {
                 then(new ClusterStep.Tick("a"));
             }
             return this;
         }
 
-        private Probe append() {
+        Probe append() {
             return then(new ClusterStep.Append("a"));
         }
 
-        private Probe restart() {
+        Probe restart() {
             return then(new ClusterStep.Crash("a", 0)).then(new ClusterStep.Restart("a"));
         }
 
-        private Probe gets(Message message) {
+        Probe gets(Message message) {
             return then(new ClusterStep.Deliver("a", message));
         }
 
-        private Probe asks(String candidate, long term) {
+        Probe asks(String candidate, long term) {
             return gets(new RequestVote(term, candidate, 0, 0));
         }
 
-        private Probe yes(String voter, long term) {
+        Probe yes(String voter, long term) {
             return gets(new RequestVote.Reply(term, voter, true));
         }
 
-        private Probe has(String follower, long term, long index) {
+        Probe has(String follower, long term, long index) {
             return gets(new AppendEntries.Reply(term, follower, true, index, 0));
         }
 
-        private Probe entries(
+        Probe entries(
                 String leader,
                 long term,
                 long previous,

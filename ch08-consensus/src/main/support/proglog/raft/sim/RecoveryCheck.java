@@ -40,8 +40,11 @@ final class RecoveryCheck {
     private void run(Setup setup) {
         setup.servers().forEach(server -> scheduler.perform(new ClusterStep.Restart(server)));
         Scope scope = setup.subject().scope();
-        // Without snapshots, and going back entry by entry, a follower may take longer.
-        long timeouts = scope == Scope.SNAPSHOTS ? MOST_TIMEOUTS : 2 * MOST_TIMEOUTS;
+        // A reader's Raft may go back entry by entry, so its followers may take longer.
+        long timeouts =
+                cluster.server(setup.servers().getFirst()).countsTicks()
+                        ? 2 * MOST_TIMEOUTS
+                        : MOST_TIMEOUTS;
         long end = scheduler.nowMillis() + timeouts * Setup.ELECTION_TIMEOUT_MILLIS;
         while (!isRecovered(scope)) {
             if (scheduler.nowMillis() > end) {

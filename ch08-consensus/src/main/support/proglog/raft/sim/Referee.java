@@ -3,6 +3,7 @@ package proglog.raft.sim;
 import java.util.ArrayList;
 import java.util.List;
 import proglog.raft.AppendEntries;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.Message;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.Output;
@@ -19,6 +20,7 @@ final class Referee {
     private final SimulatedDisk disk;
     private final ElectionRules elections = new ElectionRules();
     private final ReplicationRules replication;
+    private final SnapshotRules snapshots = new SnapshotRules();
     private final TimerRules timers = new TimerRules();
     private final List<OutgoingMessage> released = new ArrayList<>(); // were sent in earlier steps
 
@@ -95,6 +97,7 @@ final class Referee {
         checkTerm(move);
         move.received.ifPresent(message -> checkAnswer(message, move));
         elections.judge(move);
+        move.activity().ifPresent(seen -> snapshots.judge(move, seen, elections.hasWon()));
         replication.judge(move, elections.hasWon());
         move.activity().ifPresent(activity -> timers.judge(move, activity, elections.hasWon()));
     }
@@ -121,6 +124,7 @@ final class Referee {
     private static void checkAnswer(Message message, Move move) {
         boolean isRequest =
                 message instanceof AppendEntries
+                        || (message instanceof InstallSnapshot && move.activity().isPresent())
                         || (message instanceof RequestVote && move.voters.contains(message.from()));
         if (isRequest
                 || message instanceof RequestVote.Reply

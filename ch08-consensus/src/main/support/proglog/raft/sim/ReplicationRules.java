@@ -77,6 +77,13 @@ final class ReplicationRules {
                 "deletes entries that do not conflict with a request of the current leader. It may"
                         + " have acknowledged them, and a request can be late.");
         move.require(
+                !fits
+                        || request.prevLogIndex() >= move.snapshot.lastIncludedIndex()
+                        || move.answer().orElse(true),
+                "rejects entries after index %s, which its snapshot covers. That entry is"
+                        + " committed, so it matches the leader's.",
+                request.prevLogIndex());
+        move.require(
                 move.answer().orElse(fits) == fits,
                 fits
                         ? "rejects the request, although it has the entry of term %s at index"
@@ -88,21 +95,30 @@ final class ReplicationRules {
             move.require(log.lastIndex() <= move.lastIndex, "appends entries that it rejects.");
             return;
         }
+        long claimed =
+                move.sent(AppendEntries.Reply.class).stream()
+                        .mapToLong(AppendEntries.Reply::matchIndex)
+                        .findFirst()
+                        .orElse(last);
+        // What is committed is the same in the leader's log, so a reply may name that instead.
+        boolean namesCommitted = claimed > request.prevLogIndex() && claimed <= committed;
         for (LogEntry entry : request.entries()) {
             move.require(
-                    move.has(entry.index(), entry.term()),
+                    namesCommitted || move.has(entry.index(), entry.term()),
                     "accepts, and has not written the entry of term %s at index %s.",
                     entry.term(),
                     entry.index());
         }
         for (AppendEntries.Reply reply : move.sent(AppendEntries.Reply.class)) {
             move.require(
-                    reply.matchIndex() == last,
+                    reply.matchIndex() == last || (namesCommitted && reply.matchIndex() == claimed),
                     "replies with matchIndex %s, and the request proves a match up to index %s.",
                     reply.matchIndex(),
                     last);
         }
-        committed = Math.max(committed, Math.min(request.leaderCommit(), last));
+        if (request.entries().stream().allMatch(entry -> move.has(entry.index(), entry.term()))) {
+            committed = Math.max(committed, Math.min(request.leaderCommit(), last));
+        }
     }
 
     private void checkCommit(Move move, boolean hasWon, long onMajority) {
@@ -135,7 +151,11 @@ final class ReplicationRules {
         boolean isOwn = move.has(index, request.prevLogTerm());
         for (LogEntry entry : request.entries()) {
             index++;
-            isOwn = isOwn && index <= log.lastIndex() && log.get(index).equals(entry);
+            isOwn =
+                    isOwn
+                            && index <= log.lastIndex()
+                            && (index <= log.snapshot().lastIncludedIndex()
+                                    || log.get(index).equals(entry));
         }
         move.require(
                 isOwn,

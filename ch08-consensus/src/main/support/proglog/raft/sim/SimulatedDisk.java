@@ -55,10 +55,11 @@ final class SimulatedDisk {
     /// Whether the disk has the entry at `index` that `log` has.
     boolean agrees(EntryLog log, long index) {
         long first = snapshot.lastIncludedIndex() + 1;
-        return index < first
-                || index <= log.snapshot().lastIncludedIndex()
-                || (index <= Math.min(lastIndex(), log.lastIndex())
-                        && entries.get((int) (index - first)).term() == log.termAt(index));
+        if (index < first || index < log.snapshot().lastIncludedIndex()) {
+            return index <= lastIndex();
+        }
+        return index <= Math.min(lastIndex(), log.lastIndex())
+                && entries.get((int) (index - first)).term() == log.termAt(index);
     }
 
     /// Begins to store what a server has to store next.

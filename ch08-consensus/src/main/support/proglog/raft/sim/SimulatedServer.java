@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 import proglog.raft.LogEntry;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.Output;
-import proglog.raft.Raft;
 import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
@@ -156,10 +155,10 @@ final class SimulatedServer {
     }
 
     void takeSnapshot() {
-        if (raft instanceof Raft whole && lastApplied > raft.log().snapshot().lastIncludedIndex()) {
-            Snapshot snapshot = whole.snapshot(lastApplied, applied.state(lastApplied).toBytes());
+        if (raft.takesSnapshots() && lastApplied > raft.log().snapshot().lastIncludedIndex()) {
+            Snapshot snapshot = raft.snapshot(lastApplied, applied.state(lastApplied).toBytes());
             disk.compact(snapshot);
-            whole.compact(snapshot);
+            raft.compact(snapshot);
         }
     }
 

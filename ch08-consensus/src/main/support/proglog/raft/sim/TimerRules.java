@@ -5,7 +5,6 @@ import static proglog.raft.RaftServer.HEARTBEAT_TICKS;
 
 import java.util.HashMap;
 import java.util.Map;
-import proglog.raft.AppendEntries;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
@@ -60,7 +59,7 @@ final class TimerRules {
     }
 
     private static boolean hearsLeaderOrVotes(Move move) {
-        return move.received(AppendEntries.class).filter(m -> m.term() >= move.term).isPresent()
+        return move.received.filter(Move::isOfLeader).filter(m -> m.term() >= move.term).isPresent()
                 || (move.received(RequestVote.class).isPresent() && move.answer().orElse(false));
     }
 
@@ -80,7 +79,7 @@ final class TimerRules {
                     HEARTBEAT_TICKS);
         }
         for (OutgoingMessage sent : move.sent) {
-            if (sent.message() instanceof AppendEntries) {
+            if (Move.isOfLeader(sent.message())) {
                 sentTicks.put(sent.to(), now);
             }
         }

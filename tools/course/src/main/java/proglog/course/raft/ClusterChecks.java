@@ -1,38 +1,33 @@
 package proglog.course.raft;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static proglog.course.raft.RealNodes.leader;
+import static proglog.course.raft.RealNodes.propose;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
-import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
-import proglog.consensus.ConsensusConfig;
 import proglog.consensus.StateMachine;
 import proglog.course.Engines;
 import proglog.course.Score;
-import proglog.course.Story;
 import proglog.raft.RaftServer;
 
 /// Stage 8v: the voters change, in the simulator and on real nodes.
 public abstract class ClusterChecks extends RaftChecks {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final String ADVICE =
+            "Does a leader begin its term with a LogEntry.Blank, and apply it? Does it send to a"
+                    + " new voter, and forget the indexes of a removed one?";
 
     protected ClusterChecks(RaftServer.Factory factory) {
         super("8v", factory);
@@ -62,75 +57,37 @@ public abstract class ClusterChecks extends RaftChecks {
     void growsFromOneRealNodeToThree(@TempDir Path folder) throws IOException {
         requireNoEarlierFailure();
         List<ClusterNode> nodes = Engines.localNodes("a", "b", "c");
-        List<String> steps = new ArrayList<>();
-        try (var a = start(nodes.get(0), nodes.subList(0, 1), folder, new ArrayList<>());
-                var b = start(nodes.get(1), List.of(), folder, new ArrayList<>())) {
+        var real = new RealNodes(factory, folder, ADVICE);
+        try (var a =
+                        real.start(
+                                real.newNode(nodes.get(0), nodes.subList(0, 1)),
+                                new Commands(new ArrayList<>()));
+                var b =
+                        real.start(
+                                real.newNode(nodes.get(1), List.of()),
+                                new Commands(new ArrayList<>()))) {
             List<Consensus<Long>> two = List.of(a, b);
-            step(steps, "a founds the cluster, and commits red", () -> propose(two, "red"));
-            step(steps, "b becomes a voter", () -> leader(two).addVoter(nodes.get(1)));
-            step(steps, "the leader hands over to b", () -> leader(two).transferLeadership("b"));
-            step(steps, "the new leader commits blue", () -> propose(two, "blue"));
-            joinAndStop(steps, two, nodes.get(2), folder);
-            step(steps, "c loses its disk, and is removed", () -> leader(two).removeVoter("c"));
-            joinAndStop(steps, two, nodes.get(2), folder);
+            real.step(
+                    "a founds the cluster, and commits red", () -> propose(two, Bytes.utf8("red")));
+            real.step("b becomes a voter", () -> leader(two).addVoter(nodes.get(1)));
+            real.step("the leader hands over to b", () -> leader(two).transferLeadership("b"));
+            real.step("the new leader commits blue", () -> propose(two, Bytes.utf8("blue")));
+            joinAndStop(real, two, nodes.get(2));
+            real.step("c loses its disk, and is removed", () -> leader(two).removeVoter("c"));
+            joinAndStop(real, two, nodes.get(2));
         }
     }
 
-    private void joinAndStop(
-            List<String> steps, List<Consensus<Long>> others, ClusterNode self, Path folder)
+    private static void joinAndStop(RealNodes real, List<Consensus<Long>> others, ClusterNode self)
             throws IOException {
         List<String> applied = new CopyOnWriteArrayList<>();
-        try (var c = start(self, List.of(), folder, applied)) {
+        try (var c = real.start(real.newNode(self, List.of()), new Commands(applied))) {
             List<Consensus<Long>> all = List.of(others.get(0), others.get(1), c);
-            step(steps, "c becomes a voter, with an empty log", () -> leader(all).addVoter(self));
-            step(steps, "c waits at a barrier", c::barrier);
+            real.step("c becomes a voter, with an empty log", () -> leader(all).addVoter(self));
+            real.step("c waits at a barrier", c::barrier);
             if (!applied.stream().distinct().toList().equals(List.of("red", "blue"))) {
-                throw new Story(
-                        "c has applied " + applied + ".", steps, "Apply every entry, in order.");
+                throw real.story("c has applied " + applied + ".", "Apply every entry, in order.");
             }
-        }
-    }
-
-    private Consensus<Long> start(
-            ClusterNode self, List<ClusterNode> founders, Path folder, List<String> applied)
-            throws IOException {
-        Path disk = Files.createTempDirectory(folder, self.name());
-        var config = ConsensusConfig.of(self, disk).withFounders(founders);
-        Path certs = Engines.certificates(folder.resolve("certs"));
-        return Engines.start(factory, config, certs, new Commands(applied));
-    }
-
-    private static Consensus<Long> leader(List<Consensus<Long>> all) {
-        return all.stream().filter(node -> node.leadership().isSelf()).findAny().orElseThrow();
-    }
-
-    private static Future<Long> propose(List<Consensus<Long>> all, String command) {
-        Consensus<Long> leader = leader(all);
-        return leader.propose(leader.leadership().term(), Bytes.utf8(command));
-    }
-
-    // On a busy machine an election may come between any two steps, so each is tried again.
-    private static void step(List<String> steps, String what, Callable<Future<?>> call) {
-        steps.add(what);
-        if (!Deadline.after(LIMIT).poll(POLL, () -> succeeds(call))) {
-            throw new Story(
-                    "On real nodes, the last step does not end within %s s."
-                            .formatted(LIMIT.toSeconds()),
-                    steps,
-                    "Does a leader begin its term with a LogEntry.Blank, and apply it? Does it send"
-                            + " to a new voter, and forget the indexes of a removed one?");
-        }
-    }
-
-    private static boolean succeeds(Callable<Future<?>> call) {
-        try {
-            call.call().get(LIMIT.toSeconds(), SECONDS);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        } catch (Exception _) {
-            return false;
         }
     }
 

@@ -31,7 +31,9 @@ public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeThe
                     "8u",
                     Scope.CRASHES,
                     "8v",
-                    Scope.VOTERS);
+                    Scope.VOTERS,
+                    "8w",
+                    Scope.SNAPSHOTS);
     private static final int SEEDS = 2000;
     private static final String USAGE =
             """
@@ -39,7 +41,7 @@ public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeThe
                    ./learn run 8r STAGE RUN STEP   replays it up to that step, for a debugger
                    ./learn run 8r STAGE            looks for a mistake with 2000 seeds
                    ./learn run 8r STAGE harm       the same, but goes on after a broken rule
-            STAGE is 8r, 8s, 8t, 8u or 8v, and says what may go wrong.\
+            STAGE is 8r, 8s, 8t, 8u, 8v or 8w, and says what may go wrong.\
             """;
 
     static Simulator simulator(String stage, RaftServer.Factory factory) {
