@@ -1,7 +1,6 @@
 package proglog.course.node;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import proglog.consensus.ClusterNode;
+import proglog.consensus.ConsensusConfig;
 import proglog.consensus.EngineKind;
 import proglog.course.Engines;
 import proglog.course.NodeConfig;
@@ -44,7 +44,7 @@ final class NodeProcess {
         return words;
     }
 
-    private static NodeConfig config(List<String> words) {
+    private static NodeConfig config(List<String> words, CutLinks links) {
         EngineKind engine = EngineKind.of(words.get(1));
         Path folder = Path.of(words.get(2));
         var self = new ClusterNode(words.get(3), words.get(4), words.get(5));
@@ -60,16 +60,28 @@ final class NodeProcess {
                 Integer.parseInt(words.get(7)),
                 seeds,
                 GRACE,
-                (config, machine) -> Engines.start(engine, config, Layout.certs(folder), machine));
+                (config, machine) ->
+                        Engines.start(
+                                engine,
+                                withSnapshotLimit(config),
+                                Layout.certs(folder),
+                                machine,
+                                network -> network.interceptCalls(links)));
+    }
+
+    private static ConsensusConfig withSnapshotLimit(ConsensusConfig config) {
+        long limit = Long.getLong(NodeProgram.SNAPSHOT_BYTES, Long.MAX_VALUE);
+        return config.withFiles(config.segmentBytes(), Math.min(config.snapshotBytes(), limit));
     }
 
     /// Runs the node until the process ends. A plain `kill` closes the node first.
     static void run(RunningNode.Starter starter, List<String> arguments) {
         PrintStream launcher = System.out;
         System.setOut(System.err); // what the reader prints goes to the node's log file
-        Thread.ofPlatform().daemon().name("launcher-watch").start(NodeProcess::endWithLauncher);
+        CutLinks links = new CutLinks();
+        Thread.ofPlatform().daemon().name("launcher-watch").start(() -> obeyLauncher(links));
         try {
-            RunningNode node = starter.start(config(arguments));
+            RunningNode node = starter.start(config(arguments, links));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(node), "close"));
             launcher.println(READY);
             launcher.flush();
@@ -81,9 +93,9 @@ final class NodeProcess {
     }
 
     // The system closes this pipe when the launcher ends, even by kill -9. So no node is orphaned.
-    private static void endWithLauncher() {
+    private static void obeyLauncher(CutLinks links) {
         try {
-            System.in.transferTo(OutputStream.nullOutputStream());
+            links.follow(System.in);
         } catch (IOException failure) {
             report(failure);
         }

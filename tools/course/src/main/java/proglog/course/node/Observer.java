@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.v1.ConsumeRequest;
@@ -24,19 +25,30 @@ final class Observer implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final Nodes nodes;
+    private final Function<String, ManagedChannel> connect;
     private final Map<ClusterNode, ManagedChannel> channels = new ConcurrentHashMap<>();
 
     Observer(Nodes nodes) {
+        this(nodes, nodes::connect);
+    }
+
+    Observer(Nodes nodes, Function<String, ManagedChannel> connect) {
         this.nodes = nodes;
+        this.connect = connect;
     }
 
     /// The node that a majority names as the leader, itself included, once all nodes are voters.
     Optional<ClusterNode> leader() {
-        List<ClusterNode> all = nodes.all();
-        List<String> named = all.stream().map(this::leaderNamedBy).toList();
-        return all.stream()
-                .filter(node -> named.get(all.indexOf(node)).equals(node.name()))
-                .filter(node -> 2 * named.stream().filter(node.name()::equals).count() > all.size())
+        return leaderAmong(nodes.all());
+    }
+
+    /// The same, if only the nodes `asked` count.
+    Optional<ClusterNode> leaderAmong(List<ClusterNode> asked) {
+        int all = nodes.all().size();
+        List<String> named = asked.stream().map(this::leaderNamedBy).toList();
+        return asked.stream()
+                .filter(node -> named.get(asked.indexOf(node)).equals(node.name()))
+                .filter(node -> 2 * named.stream().filter(node.name()::equals).count() > all)
                 .findAny();
     }
 
@@ -77,7 +89,7 @@ final class Observer implements AutoCloseable {
 
     private LogGrpc.LogBlockingStub stub(ClusterNode node) {
         ManagedChannel channel =
-                channels.computeIfAbsent(node, _ -> nodes.connect(node.rpcAddress()));
+                channels.computeIfAbsent(node, _ -> connect.apply(node.rpcAddress()));
         channel.resetConnectBackoff(); // the node may have come back
         return LogGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT);
     }

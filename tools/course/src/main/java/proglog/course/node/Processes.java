@@ -41,7 +41,7 @@ final class Processes implements Nodes, AutoCloseable {
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow");
 
-    private final Class<?> main;
+    private final NodeProgram program;
     private final Layout layout;
     private final Map<ClusterNode, Child> children = new ConcurrentHashMap<>();
     private boolean isClosed; // guarded by this
@@ -49,8 +49,8 @@ final class Processes implements Nodes, AutoCloseable {
     /// @param outputFrom the size of the node's log file when it was started
     private record Child(Process process, AtomicBoolean isReady, long outputFrom) {}
 
-    private Processes(Class<?> main, Layout layout) {
-        this.main = main;
+    private Processes(NodeProgram program, Layout layout) {
+        this.program = program;
         this.layout = layout;
     }
 
@@ -58,10 +58,17 @@ final class Processes implements Nodes, AutoCloseable {
     ///
     /// @param main a class whose `main` passes its arguments to [Launcher#run]
     static Processes open(Class<?> main, Layout layout) throws IOException {
+        String road = "-Dproglog.course.road=" + System.getProperty("proglog.course.road");
+        return open(
+                new NodeProgram(main.getName(), Workspace.classPath(main), List.of(road)), layout);
+    }
+
+    /// The same for a program that is not on this process's class path.
+    static Processes open(NodeProgram program, Layout layout) throws IOException {
         layout.requireFreePorts();
         Files.createDirectories(layout.folder());
         Engines.certificates(Layout.certs(layout.folder()));
-        return new Processes(main, layout);
+        return new Processes(program, layout);
     }
 
     @Override
@@ -91,13 +98,13 @@ final class Processes implements Nodes, AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
-        command.add("-Dproglog.course.road=" + System.getProperty("proglog.course.road"));
-        command.add(main.getName());
+        command.addAll(program.flags());
+        command.add(program.main());
         command.addAll(NodeProcess.arguments(layout, node));
         File output = layout.output(node).toFile();
         long outputFrom = output.length();
         var builder = new ProcessBuilder(command).redirectError(Redirect.appendTo(output));
-        List<String> path = Workspace.classPath(main).stream().map(Path::toString).toList();
+        List<String> path = program.classPath().stream().map(Path::toString).toList();
         builder.environment().put("CLASSPATH", String.join(File.pathSeparator, path));
         Child child = new Child(builder.start(), new AtomicBoolean(), outputFrom);
         children.put(node, child);
