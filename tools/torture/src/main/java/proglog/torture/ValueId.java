@@ -18,6 +18,7 @@ record ValueId(int writer, int operation, int index) {
 
     private static final Pattern TEXT =
             Pattern.compile("w(\\d{1,4})-(\\d{1,9})-(\\d{1,4})(?::(.*))?");
+    private static final Pattern APPEND = Pattern.compile("\\bw(\\d{1,4})-(\\d{1,9})\\b");
     private static final int PADDINGS = 211;
 
     /// The value: its id, and padding of varying length.
@@ -41,6 +42,18 @@ record ValueId(int writer, int operation, int index) {
                         Integer.parseInt(matcher.group(2)),
                         Integer.parseInt(matcher.group(3)));
         return id.value().equals(value) ? Optional.of(id) : Optional.empty();
+    }
+
+    /// The first value of the first append that `text` names.
+    static Optional<ValueId> firstIn(String text) {
+        return APPEND.matcher(text)
+                .results()
+                .findFirst()
+                .map(found ->
+                        new ValueId(
+                                Integer.parseInt(found.group(1)),
+                                Integer.parseInt(found.group(2)),
+                                0));
     }
 
     @Override
