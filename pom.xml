@@ -61,6 +61,7 @@
     <module>tools/kafka-tests</module>
     <module>tools/course</module>
     <module>tools/course/answers</module>
+    <module>tools/exam</module>
     <module>tools/workbook</module>
     <module>tools/suite</module>
     <module>tools/checks</module>
@@ -1137,6 +1138,7 @@
                 <includes>
                   <include>src/**/*.java</include>
                   <include>answer/**/*.java</include>
+                  <include>exam/answer/**/*.java</include>
                   <include>stages/**/*.java</include>
                   <include>starter/src/**/*.java</include>
                 </includes>
@@ -1198,6 +1200,7 @@
                 <excludeArtifact>checks</excludeArtifact>
                 <excludeArtifact>course</excludeArtifact>
                 <excludeArtifact>course-answers</excludeArtifact>
+                <excludeArtifact>exam</excludeArtifact>
                 <excludeArtifact>workbook</excludeArtifact>
                 <excludeArtifact>suite</excludeArtifact>
                 <excludeArtifact>fuzz</excludeArtifact>

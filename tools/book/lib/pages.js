@@ -57,7 +57,7 @@ const placed = new Set([...RUN, ...MEASURED, 'docs/architecture.md'])
 // A group of the navigation: a title and pages, which are files of the repository or made by the build ("/glossary").
 export const groups = [
   { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
-  { text: 'Chapters', pages: chapters.flatMap((file) => [file, ...readmes(dirname(file), /^(from-scratch|guided|kafka)$/)]) },
+  { text: 'Chapters', pages: chapters.flatMap((file) => [file, ...readmes(dirname(file), /^(from-scratch|guided|exam|kafka)$/)]) },
   { text: 'More tasks', collapsed: true, pages: tasks },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'Run it', pages: ['/commands', ...RUN] },

@@ -37,6 +37,7 @@ public final class Main {
               hint 3b [n]          show the next hint, or hint number n
               solution 3b          show the model answer; --take copies it into your project
               solution 3 4b --take copy the model answers of chapters and stages, or of `all`
+              exam [--quick]       test your cluster under load and faults, and score it; see --help
               cluster [command]    run Proglog on your Raft: up (default), status, kill 1, down, ...
 
             Nothing that you wrote is deleted: replaced files are saved in .learn/backups.
@@ -127,6 +128,7 @@ public final class Main {
             case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst());
             case "break" -> new BreakCommand(workbook, out).run(chapter(rest), option(rest));
             case "cluster" -> new ClusterCommand(workbook, out).run(rest);
+            case "exam" -> new ExamCommand(project(), out).run(rest);
             case "mutate" -> new MutateCommand(course, out).run(rest);
             case "prove" -> new ProveCommand(course, out).run(rest);
             default ->

@@ -1,0 +1,72 @@
+package proglog.exam;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.stream.Stream;
+import proglog.course.node.NodeProgram;
+
+/// What `./learn exam` asks for. Immutable.
+///
+/// @param folder takes the files of all nodes
+/// @param others the entrants that the scorecard shows below the reader's
+/// @param isQuick whether each fault comes once, and measurements are short
+/// @param isScored whether a scorecard follows the faults
+record Plan(
+        Path folder,
+        Entrant reader,
+        Entrant model,
+        List<Entrant> others,
+        long seed,
+        boolean isQuick,
+        boolean isScored) {
+
+    private static final String MAIN = "mylog.node.Main";
+    private static final String OWN_RAFT = "-Dproglog.course.road=second";
+
+    /// Reads the file that the workbook's `ExamCommand` has written.
+    static Plan read(Path file) throws IOException {
+        Properties plan = new Properties();
+        try (Reader text = Files.newBufferedReader(file)) {
+            plan.load(text);
+        }
+        Entrant model = answer("model answer", get(plan, "model"), OWN_RAFT);
+        Stream<Entrant> second =
+                Stream.ofNullable(plan.getProperty("second"))
+                        .map(classPath -> answer("second answer", classPath, OWN_RAFT));
+        Entrant production =
+                ProductionNode.entrant(
+                        paths(System.getProperty("java.class.path")), Path.of(get(plan, "acl")));
+        return new Plan(
+                Path.of(get(plan, "folder")),
+                answer("yours", get(plan, "reader"), get(plan, "road")),
+                model,
+                Stream.concat(Stream.concat(Stream.of(model), second), Stream.of(production))
+                        .toList(),
+                Long.parseLong(get(plan, "seed")),
+                Boolean.parseBoolean(get(plan, "quick")),
+                Boolean.parseBoolean(get(plan, "scored")));
+    }
+
+    private static String get(Properties plan, String key) {
+        return Objects.requireNonNull(plan.getProperty(key), key);
+    }
+
+    private static Entrant answer(String name, String classPath, String road) {
+        return new Entrant(name, new NodeProgram(MAIN, paths(classPath), List.of(road)), false);
+    }
+
+    private static List<Path> paths(String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
+    }
+
+    /// The command that repeats the schedule of faults.
+    String repetition() {
+        return "./learn exam --seed " + seed + (isQuick ? " --quick" : "");
+    }
+}

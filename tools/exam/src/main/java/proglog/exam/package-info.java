@@ -1,0 +1,28 @@
+/// `./learn exam`: judges a reader's cluster from outside, and scores it.
+///
+/// An [Entrant] is a node's program: the reader's, the model answer, the second answer, or the
+/// production node. Each runs in three processes, as in `./learn run 10` and with the same JVM
+/// flags. A [Sitting] is one such cluster on new files, with the history of its clients.
+///
+/// ```text
+///   FaultRun   the reader's nodes and clients, under a seeded schedule of faults ──▶ checked
+///   ScoreRun   the reader's nodes, with the model answer's client                ──▶ checked
+///   ScoreRun   each other entrant, with that client                              ──▶ Scorecard
+/// ```
+///
+/// The checker is torture's, and the load is that of the benchmarks. [Story] tells what the checker
+/// finds, and also a node that ends or a cluster that stalls. `./learn` compiles the entrants, and
+/// hands their class paths over in a [Plan].
+///
+/// The design leaves out all that needs root, and that has a price:
+///
+/// - `kill -9` loses no page cache, so a missing sync passes. The stages' simulated disk finds it.
+/// - A link is cut inside the given engine's transport. Clients always reach every running node.
+/// - A seed repeats the schedule of faults, and not the timing. Races of milliseconds, such as a
+///   vote that a restart forgets, are left to Raft's simulator.
+/// - The entrants are measured one after the other, for seconds, on the machine that also runs the
+///   clients. A scorecard compares them; it is no benchmark.
+@NullMarked
+package proglog.exam;
+
+import org.jspecify.annotations.NullMarked;
