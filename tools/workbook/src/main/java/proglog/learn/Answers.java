@@ -22,6 +22,7 @@ record Answers(Course course) {
 
     private static final Set<String> GIVEN = Set.of("Main.java", "package-info.java");
     private static final String FILES = "files";
+    private static final String SHARED = "+"; // before a class that the chapter's stages keep
 
     /// The folder that a new project is a copy of.
     Path starterFolder() {
@@ -100,9 +101,12 @@ record Answers(Course course) {
         String folder = packageFolder(stage.chapter());
         return stage.writes().isEmpty()
                 ? List.of(folder)
-                : stage.writes().stream()
-                        .map(place -> place.matches("\\w+\\.java") ? folder + place : place)
-                        .toList();
+                : stage.writes().stream().map(place -> inProject(place, folder)).toList();
+    }
+
+    private static String inProject(String place, String packageFolder) {
+        String name = place.startsWith(SHARED) ? place.substring(SHARED.length()) : place;
+        return name.matches("\\w+\\.java") ? packageFolder + name : name;
     }
 
     /// Whether a file of a project, by its name, is one that `stage` is written in.
@@ -112,10 +116,12 @@ record Answers(Course course) {
             return isInPlace;
         }
         boolean hasProto = hasProto(stage.chapter());
+        String folder = packageFolder(stage.chapter());
         List<String> ofOthers =
                 Stage.of(stage.chapter()).stream()
-                        .filter(other -> !other.writes().isEmpty())
-                        .flatMap(other -> places(other).stream())
+                        .flatMap(other -> other.writes().stream())
+                        .filter(place -> !place.startsWith(SHARED))
+                        .map(place -> inProject(place, folder))
                         .toList();
         return isInPlace
                 .or(name -> hasProto && name.startsWith(PROTO))

@@ -34,7 +34,9 @@ record ProjectUpdate(Project project, PrintStream out) {
         List<Stage> green = before.stagesIn(Route.State.GREEN);
         List<Stage> newer = project.missingStages();
         ProjectFiles starter = project.answers().starter();
-        newer.forEach(stage -> warnOfTakenNames(stage, newer, starter));
+        newer.stream()
+                .filter(stage -> before.map().place(stage).origin().isEmpty())
+                .forEach(stage -> warnOfTakenNames(stage, newer, starter));
         List<String> added = add(starter.named(name -> isMissing(name) && isWanted(name, newer)));
         Route after = project.route();
         green.forEach(stage -> after.remember(stage, Route.State.GREEN));
@@ -61,7 +63,8 @@ record ProjectUpdate(Project project, PrintStream out) {
                         .allMatch(newer::contains);
     }
 
-    // Only for the first stage in these files: a later one finds them written.
+    // Only for the first stage in these files: a later one finds them written, and so does a stage
+    // that was split off another.
     private void warnOfTakenNames(Stage stage, List<Stage> newer, ProjectFiles starter) {
         List<Stage> sharing =
                 Stage.of(stage.chapter()).stream().filter(stage::sharesFilesWith).toList();

@@ -3,6 +3,7 @@ package proglog.learn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// How far each stage is, as the project stands now, and which Raft is the reader's. [Road] makes
@@ -82,7 +83,7 @@ final class Route {
             return State.UNCHECKED;
         }
         return progress.get(GREEN + stage.id())
-                .map(green -> green.equals(fingerprint(stage)) ? State.GREEN : State.CHANGED)
+                .map(green -> isUnchanged(stage, green) ? State.GREEN : State.CHANGED)
                 .orElse(State.OPEN);
     }
 
@@ -94,6 +95,19 @@ final class Route {
             progress.put(
                     (state == State.GREEN ? GREEN : UNCHECKED) + stage.id(), fingerprint(stage));
         }
+    }
+
+    // Before a split, the fingerprint covered the files of the stages that were split off, too.
+    private boolean isUnchanged(Stage stage, String green) {
+        if (green.equals(fingerprint(stage))) {
+            return true;
+        }
+        Predicate<String> formerFiles =
+                missing.stream()
+                        .filter(part -> map.place(part).origin().equals(Optional.of(stage.id())))
+                        .map(answers::isWrittenIn)
+                        .reduce(answers.isWrittenIn(stage), Predicate::or);
+        return green.equals(files.named(formerFiles).fingerprint());
     }
 
     private String fingerprint(Stage stage) {

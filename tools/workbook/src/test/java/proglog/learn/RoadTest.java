@@ -147,6 +147,21 @@ final class RoadTest {
         assertThat(project().route().state(stage("3d"))).isEqualTo(Route.State.GREEN);
     }
 
+    @Test
+    void keepsAStageGreenThatHasLostFilesToASplit() throws IOException {
+        toy.write(PROJECT + "k8s/deployment.yaml", "mine");
+        String lesson = toy.read("ch03-toy/README.md");
+        toy.write("ch03-toy/README.md", lesson.replace(": Dockerfile", ": Dockerfile k8s/"));
+        check("3c", Route.State.GREEN);
+        toy.write("ch03-toy/README.md", lesson);
+        Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3dTest.java"));
+
+        assertThat(toy.learn("solution", "3a", "--take")).doesNotContain("rename your file");
+
+        assertThat(project().route().stagesIn(Route.State.GREEN))
+                .contains(stage("3c"), stage("3d"));
+    }
+
     private String check(String id, Route.State result) {
         Route route = project().route();
         route.road().goTo(stage(id));

@@ -61,6 +61,19 @@ final class StagesTest {
     }
 
     @Test
+    void takesASharedClassWithEitherStage() throws IOException {
+        String lesson = toy.read("ch03-toy/README.md");
+        toy.write("ch03-toy/README.md", lesson.replace("Extra.java", "Extra.java +Sum.java"));
+
+        for (String stage : new String[] {"3a", "3b"}) {
+            toy.write(PROJECT + SUM, "mine");
+            toy.learn("solution", stage, "--take");
+
+            assertThat(toy.read(PROJECT + SUM)).isEqualTo(ToyStages.type("Sum", 4));
+        }
+    }
+
+    @Test
     void addsNewStagesBeforeItTakesAnAnswerAndBringsNoDeletedManifestBack() throws IOException {
         Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3cTest.java"));
         Files.delete(root.resolve(PROJECT + "Dockerfile"));
