@@ -1,6 +1,5 @@
 package proglog.course.node;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,14 +21,6 @@ abstract class DrainChecks extends NodeChecks {
     private static final String DRAIN =
             "Call server.shutdown(), wait at most config.grace() with awaitTermination, then call"
                     + " shutdownNow(). Close Raft after that.";
-
-    final WatchedNode leaderOfThree(Path folder) throws IOException {
-        WatchedNode a = leader(folder);
-        cluster.addVoter(next(folder).self());
-        cluster.addVoter(next(folder).self());
-        cluster.step("b and c are voters, too");
-        return a;
-    }
 
     private void requireLeader(List<String> names) {
         String leader = cluster.leader().map(ClusterNode::name).orElse("");

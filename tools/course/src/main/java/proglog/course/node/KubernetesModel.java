@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
-/// Plays, second by second, what Kubernetes and the nodes of stage 10e would do with the reader's
+/// Plays, second by second, what Kubernetes and the nodes of stage 10m would do with the reader's
 /// manifests, while a client appends. It throws a [Story] as soon as a record is lost, a second log
 /// begins, or a probe kills a healthy node. For one thread only.
 final class KubernetesModel {

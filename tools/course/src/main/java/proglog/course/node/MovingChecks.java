@@ -22,20 +22,19 @@ import proglog.consensus.Consensus;
 import proglog.course.Engines;
 import proglog.course.GossipNode;
 import proglog.course.SourceOrder;
-import proglog.course.Story;
+import proglog.course.Steps;
 import proglog.course.discovery.UdpChecks;
-import proglog.course.node.Census.Step;
 
-/// Stage 10e: nodes come back at other addresses, and without their disks.
+/// Stage 10e: nodes come back at other addresses.
 @TestMethodOrder(SourceOrder.class)
 public abstract class MovingChecks {
 
-    private static final List<String> PEERS = List.of("b", "a", "c"); // the first is not the least
+    private static final List<String> PEERS = List.of("a", "b", "c");
     private static final String LOOK_UP =
             "Look up the node's own name and its seeds again and again, and make a new Swim when an"
                     + " answer has changed. Leave out a seed that has no address.";
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final Steps cluster = new Steps();
     private final Iterator<ClusterNode> free = Engines.localNodes("1", "2", "3", "4").iterator();
     private final Map<String, InetSocketAddress> dns = new ConcurrentHashMap<>();
     private final List<GossipNode> started = new ArrayList<>();
@@ -43,11 +42,15 @@ public abstract class MovingChecks {
     /// Starts the reader's gossip.
     protected abstract Dns.GossipStarter gossip();
 
-    /// The reader's rule for an empty disk.
-    protected abstract Step decide(String self, Census census);
+    /// No check calls this. The test of a project that is older than stage 10m overrides it.
+    protected Census.Step decide(String self, Census census) {
+        throw new UnsupportedOperationException("stage 10m");
+    }
 
-    /// One round of the reader's removals.
-    protected abstract void forget(Consensus<?> raft, Set<String> empty) throws Exception;
+    /// No check calls this. The test of a project that is older than stage 10m overrides it.
+    protected void forget(Consensus<?> raft, Set<String> empty) throws Exception {
+        throw new UnsupportedOperationException("stage 10m");
+    }
 
     /// Starts a node at a new address, and returns when it has asked DNS.
     private GossipNode start(String name, String tag) throws IOException {
@@ -125,91 +128,6 @@ public abstract class MovingChecks {
 
     private InetSocketAddress newAddress() {
         return new InetSocketAddress(Layout.HOST, Layout.port(free.next().raftAddress()));
-    }
-
-    private void requireStep(
-            String self,
-            Set<String> empty,
-            Optional<Set<String>> voters,
-            Step expected,
-            String why) {
-        Step found = decide(self, new Census(PEERS, empty, voters));
-        if (found != expected) {
-            throw new Story(
-                    "%s should %s, but decides to %s.".formatted(self, expected, found),
-                    List.of(
-                            "%s starts with an empty disk; the peers are %s".formatted(self, PEERS),
-                            "these say that their disks are empty: " + empty,
-                            voters.map(names -> "a cluster has the voters " + names)
-                                    .orElse("no other peer responds")),
-                    why);
-        }
-    }
-
-    @Test
-    void onlyTheFirstPeerFoundsAndOnlyAmongEmptyDisks() {
-        String silent = "A silent peer may have the log, and a second cluster would hide it.";
-        Optional<Set<String>> none = Optional.empty();
-        requireStep(
-                "b",
-                Set.of("a", "c"),
-                none,
-                Step.FOUND,
-                "The first peer founds when all the others are empty.");
-        requireStep("b", Set.of(), none, Step.WAIT, silent);
-        requireStep("b", Set.of("a"), none, Step.WAIT, silent);
-        requireStep("b", Set.of("c"), none, Step.WAIT, silent);
-        requireStep(
-                "a",
-                Set.of("b", "c"),
-                none,
-                Step.WAIT,
-                "All start at once, and two founders are two clusters.");
-        requireStep("d", Set.copyOf(PEERS), none, Step.WAIT, "Only the first of the peers founds.");
-    }
-
-    @Test
-    void joinsOnlyWhenItIsNoVoter() {
-        for (String self : List.of("b", "a")) {
-            requireStep(
-                    self,
-                    Set.of(),
-                    Optional.of(Set.copyOf(PEERS)),
-                    Step.WAIT,
-                    "The cluster counts on votes and records that this disk has lost. Wait until"
-                            + " the leader has removed the voter.");
-            requireStep(
-                    self,
-                    Set.of(),
-                    Optional.of(Set.of("c")),
-                    Step.JOIN,
-                    "A node that is no voter joins, also the first peer.");
-        }
-        requireStep(
-                "a", Set.of("c"), Optional.of(Set.of("b")), Step.JOIN, "The founder waits for it.");
-    }
-
-    @Test
-    void theLeaderRemovesTheVotersWithoutDisks() throws Exception {
-        List<ClusterNode> voters = Engines.localNodes("a", "b", "c", "d", "e", "f", "g");
-        voters.forEach(cluster::addVoter);
-        cluster.elect("a");
-        cluster.step("of the voters a to g, the disks of b, c and d are empty");
-        FakeRaft raft = new FakeRaft(cluster, voters.getFirst(), null);
-        raft.beforeChange =
-                () -> {
-                    int attempts = cluster.count("removeVoter") == 0 ? 1 : 0; // whichever is first
-                    voters.forEach(voter -> cluster.silence(voter.name(), attempts));
-                };
-
-        forget(raft, Set.of("b", "c", "d"));
-
-        List<String> left = cluster.voters().stream().map(ClusterNode::name).toList();
-        cluster.require(
-                left.size() == 5 && left.containsAll(List.of("a", "e", "f", "g")),
-                "Two removals could succeed, but the voters are " + left,
-                "Remove each empty voter and no other. Wait for each future, and go on if it"
-                        + " fails.");
     }
 
     @AfterEach

@@ -48,6 +48,15 @@ abstract class NodeChecks {
         return a;
     }
 
+    /// The same, with `b` and `c` as voters that do not run.
+    final WatchedNode leaderOfThree(Path folder) throws IOException {
+        WatchedNode a = leader(folder);
+        cluster.addVoter(next(folder).self());
+        cluster.addVoter(next(folder).self());
+        cluster.step("b and c are voters, too");
+        return a;
+    }
+
     static boolean eventually(BooleanSupplier condition) {
         return Deadline.after(WatchedNode.LIMIT).poll(Duration.ofMillis(5), condition);
     }

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,14 +30,10 @@ import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 import proglog.v1.LogGrpc;
 
-/// Stage 10d: a node with TLS, an ACL, telemetry and probes, which passes the checks of stages 10a
-/// and 10c, too.
+/// Stage 10d: a node with TLS, an ACL and telemetry, which passes the checks of stages 10a and 10c,
+/// too.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class) // its own checks before the inherited ones
 public abstract class SecureChecks extends DrainChecks {
-
-    private static final String READY =
-            "Ready is: raft.barrier() succeeds within a second, raft.hasVote(config.self()), and"
-                    + " close has not been called.";
 
     private final InMemoryMetricReader metrics = InMemoryMetricReader.create();
     private final InMemorySpanExporter spans = InMemorySpanExporter.create();
@@ -130,6 +125,10 @@ public abstract class SecureChecks extends DrainChecks {
                 !Layout.isFree(listen),
                 "The node does not listen at pod.listen().",
                 "The name in rpcAddress is for clients to look up. Bind pod.listen().");
+        cluster.require(
+                ((ProbedNode) a.node()).raft() == a.raft(),
+                "raft() is not the node's Raft.",
+                "Return what the engine has started.");
     }
 
     @Test
@@ -161,79 +160,6 @@ public abstract class SecureChecks extends DrainChecks {
                                 == 3),
                 "Three calls have ended, and not each of them has a span.",
                 "Add the interceptor of GrpcTelemetry last, so that it sees denied calls, too.");
-    }
-
-    private void requireProbes(WatchedNode node, boolean isLive, boolean isReady, String harm)
-            throws Exception {
-        ProbedNode probed = (ProbedNode) node.node();
-        FutureTask<Boolean> ready = new FutureTask<>(probed::isReady);
-        Thread.ofVirtual().start(ready);
-        node.await(ready, "isReady", READY);
-        String name = node.self().name();
-        cluster.require(
-                probed.isLive() == isLive,
-                isLive
-                        ? name
-                                + " is not live, so Kubernetes kills it, and the restart repairs"
-                                + " nothing."
-                        : name + " is live, so it is never restarted.",
-                "Live is: raft.failure() is not done. It must not depend on other nodes.");
-        cluster.require(
-                ready.get() == isReady,
-                "%s is %s. %s".formatted(name, isReady ? "not ready" : "ready", harm),
-                READY);
-    }
-
-    @Test
-    @Order(-3)
-    void isReadyOnlyAsAVoterThatHasCaughtUp(@TempDir Path folder) throws Exception {
-        String upgrade = "An upgrade now stops the next voter, and no append finds a majority.";
-        WatchedNode a = leader(folder);
-        WatchedNode b = next(folder);
-        b.start(a);
-        cluster.require(
-                ((ProbedNode) b.node()).raft() == b.raft(),
-                "raft() is not the node's Raft.",
-                "Return what the engine has started.");
-
-        cluster.step("b hears from the leader, and has no vote yet");
-        requireProbes(b, true, false, upgrade);
-        cluster.addVoter(b.self());
-        b.raft().isLagging = true;
-        cluster.step("b is a voter, and far behind the leader");
-        requireProbes(b, true, false, upgrade);
-        b.raft().isLagging = false;
-        cluster.step("b catches up");
-        requireProbes(b, true, true, "An upgrade would wait forever.");
-        requireProbes(a, true, true, "An upgrade would wait forever.");
-    }
-
-    @Test
-    @Order(-2)
-    void isLiveUntilItsRaftStops(@TempDir Path folder) throws Exception {
-        WatchedNode a = leader(folder);
-
-        cluster.step("the majority is down");
-        cluster.elect("no node");
-        requireProbes(a, true, false, "It gets calls that it cannot serve.");
-        cluster.step("a's disk fails, and its Raft stops");
-        a.raft().failure().complete("the disk has failed");
-        requireProbes(a, false, false, "It gets calls that it cannot serve.");
-    }
-
-    @Test
-    @Order(-1)
-    void isNotReadyWhileItStops(@TempDir Path folder) throws Exception {
-        WatchedNode a = leaderOfThree(folder);
-        FutureTask<Boolean> ready = new FutureTask<>(((ProbedNode) a.node())::isReady);
-        a.raft().beforeChange = ready;
-
-        a.close(READY);
-
-        cluster.require(
-                !ready.isDone() || !ready.get(),
-                "a is ready while it hands over, so it gets new clients.",
-                READY);
     }
 
     @Test

@@ -3,18 +3,41 @@ package mylog.node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import proglog.course.GossipNode;
+import proglog.course.GossipProtocol;
 import proglog.course.node.Dns;
 
-/// Your `Gossip` for nodes that are known by name. Let this class implement [GossipNode].
-public final class DnsGossip {
+/// Your `Swim` for nodes that are known by name. For one thread only.
+public final class DnsGossip implements GossipProtocol {
 
-    /// Binds `listen`, starts a thread that serves the socket, and returns.
+    /// Runs a new `DnsGossip` at `listen`, with `UdpGossip.start`.
     ///
     /// @param seeds names of nodes, which may have no address yet; one may be `name`
     public static GossipNode start(
             String name, InetSocketAddress listen, List<String> seeds, String tag, Dns dns)
             throws IOException {
+        throw new UnsupportedOperationException("stage 10e");
+    }
+
+    @Override
+    public List<Packet> tick() {
+        throw new UnsupportedOperationException("stage 10e");
+    }
+
+    @Override
+    public List<Packet> receive(InetSocketAddress from, byte[] bytes) {
+        throw new UnsupportedOperationException("stage 10e");
+    }
+
+    @Override
+    public Map<String, String> members() {
+        throw new UnsupportedOperationException("stage 10e");
+    }
+
+    @Override
+    public Set<String> suspects() {
         throw new UnsupportedOperationException("stage 10e");
     }
 }

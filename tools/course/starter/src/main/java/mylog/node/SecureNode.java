@@ -7,7 +7,7 @@ import proglog.course.NodeConfig;
 import proglog.course.node.PodConfig;
 import proglog.course.node.ProbedNode;
 
-/// Your [Node] with TLS, an ACL, telemetry and probes, and without gossip. Thread-safe.
+/// A [Replica] for a network: with TLS, an ACL, telemetry and probes. Thread-safe.
 public final class SecureNode implements ProbedNode {
 
     public static SecureNode start(NodeConfig config, PodConfig pod) throws IOException {
@@ -21,12 +21,12 @@ public final class SecureNode implements ProbedNode {
 
     @Override
     public boolean isLive() {
-        throw new UnsupportedOperationException("stage 10d");
+        throw new UnsupportedOperationException("stage 10l");
     }
 
     @Override
     public boolean isReady() throws InterruptedException {
-        throw new UnsupportedOperationException("stage 10d");
+        throw new UnsupportedOperationException("stage 10l");
     }
 
     @Override

@@ -1,0 +1,113 @@
+package proglog.course.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
+import proglog.course.Engines;
+import proglog.course.SourceOrder;
+import proglog.course.Story;
+import proglog.course.node.Census.Step;
+
+/// Stage 10m: a node that comes back without its disk neither founds a second cluster nor votes.
+@TestMethodOrder(SourceOrder.class)
+public abstract class FoundingChecks {
+
+    private static final List<String> PEERS = List.of("b", "a", "c"); // the first is not the least
+
+    private final FakeCluster cluster = new FakeCluster();
+
+    /// The reader's rule for an empty disk.
+    protected abstract Step decide(String self, Census census);
+
+    /// One round of the reader's removals.
+    protected abstract void forget(Consensus<?> raft, Set<String> empty) throws Exception;
+
+    private void requireStep(
+            String self,
+            Set<String> empty,
+            Optional<Set<String>> voters,
+            Step expected,
+            String why) {
+        Step found = decide(self, new Census(PEERS, empty, voters));
+        if (found != expected) {
+            throw new Story(
+                    "%s should %s, but decides to %s.".formatted(self, expected, found),
+                    List.of(
+                            "%s starts with an empty disk; the peers are %s".formatted(self, PEERS),
+                            "these say that their disks are empty: " + empty,
+                            voters.map(names -> "a cluster has the voters " + names)
+                                    .orElse("no other peer responds")),
+                    why);
+        }
+    }
+
+    @Test
+    void onlyTheFirstPeerFoundsAndOnlyAmongEmptyDisks() {
+        String silent = "A silent peer may have the log, and a second cluster would hide it.";
+        Optional<Set<String>> none = Optional.empty();
+        requireStep(
+                "b",
+                Set.of("a", "c"),
+                none,
+                Step.FOUND,
+                "The first peer founds when all the others are empty.");
+        requireStep("b", Set.of(), none, Step.WAIT, silent);
+        requireStep("b", Set.of("a"), none, Step.WAIT, silent);
+        requireStep("b", Set.of("c"), none, Step.WAIT, silent);
+        requireStep(
+                "a",
+                Set.of("b", "c"),
+                none,
+                Step.WAIT,
+                "All start at once, and two founders are two clusters.");
+        requireStep("d", Set.copyOf(PEERS), none, Step.WAIT, "Only the first of the peers founds.");
+    }
+
+    @Test
+    void joinsOnlyWhenItIsNoVoter() {
+        for (String self : List.of("b", "a")) {
+            requireStep(
+                    self,
+                    Set.of(),
+                    Optional.of(Set.copyOf(PEERS)),
+                    Step.WAIT,
+                    "The cluster counts on votes and records that this disk has lost. Wait until"
+                            + " the leader has removed the voter.");
+            requireStep(
+                    self,
+                    Set.of(),
+                    Optional.of(Set.of("c")),
+                    Step.JOIN,
+                    "A node that is no voter joins, also the first peer.");
+        }
+        requireStep(
+                "a", Set.of("c"), Optional.of(Set.of("b")), Step.JOIN, "The founder waits for it.");
+    }
+
+    @Test
+    void theLeaderRemovesTheVotersWithoutDisks() throws Exception {
+        List<ClusterNode> voters = Engines.localNodes("a", "b", "c", "d", "e", "f", "g");
+        voters.forEach(cluster::addVoter);
+        cluster.elect("a");
+        cluster.step("of the voters a to g, the disks of b, c and d are empty");
+        FakeRaft raft = new FakeRaft(cluster, voters.getFirst(), null);
+        raft.beforeChange =
+                () -> {
+                    int attempts = cluster.count("removeVoter") == 0 ? 1 : 0; // whichever is first
+                    voters.forEach(voter -> cluster.silence(voter.name(), attempts));
+                };
+
+        forget(raft, Set.of("b", "c", "d"));
+
+        List<String> left = cluster.voters().stream().map(ClusterNode::name).toList();
+        cluster.require(
+                left.size() == 5 && left.containsAll(List.of("a", "e", "f", "g")),
+                "Two removals could succeed, but the voters are " + left,
+                "Remove each empty voter and no other. Wait for each future, and go on if it"
+                        + " fails.");
+    }
+}

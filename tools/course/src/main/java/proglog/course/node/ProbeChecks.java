@@ -1,0 +1,102 @@
+package proglog.course.node;
+
+import io.opentelemetry.api.OpenTelemetry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.course.Engines;
+import proglog.course.NodeConfig;
+import proglog.course.RunningNode;
+
+/// Stage 10l: a node is live unless a restart would help, and ready when it can stand in for
+/// another voter.
+public abstract class ProbeChecks extends NodeChecks {
+
+    private static final String READY =
+            "Ready is: raft.barrier() succeeds within a second, raft.hasVote(config.self()), and"
+                    + " close has not been called.";
+
+    private Path certs = Path.of("");
+
+    /// Starts the reader's node.
+    protected abstract ProbedNode start(NodeConfig config, PodConfig pod) throws IOException;
+
+    @Override
+    protected final RunningNode start(NodeConfig config) throws IOException {
+        return start(config, new PodConfig(config.rpcSocket(), certs, "", OpenTelemetry.noop()));
+    }
+
+    @BeforeEach
+    final void makeCertificates(@TempDir Path folder) throws IOException {
+        certs = Engines.certificates(folder);
+    }
+
+    private void requireProbes(WatchedNode node, boolean isLive, boolean isReady, String harm)
+            throws Exception {
+        ProbedNode probed = (ProbedNode) node.node();
+        FutureTask<Boolean> ready = new FutureTask<>(probed::isReady);
+        Thread.ofVirtual().start(ready);
+        node.await(ready, "isReady", READY);
+        String name = node.self().name();
+        cluster.require(
+                probed.isLive() == isLive,
+                isLive
+                        ? name
+                                + " is not live, so Kubernetes kills it, and the restart repairs"
+                                + " nothing."
+                        : name + " is live, so it is never restarted.",
+                "Live is: raft.failure() is not done. It must not depend on other nodes.");
+        cluster.require(
+                ready.get() == isReady,
+                "%s is %s. %s".formatted(name, isReady ? "not ready" : "ready", harm),
+                READY);
+    }
+
+    @Test
+    void isReadyOnlyAsAVoterThatHasCaughtUp(@TempDir Path folder) throws Exception {
+        String upgrade = "An upgrade now stops the next voter, and no append finds a majority.";
+        WatchedNode a = leader(folder);
+        WatchedNode b = next(folder);
+        b.start(a);
+
+        cluster.step("b hears from the leader, and has no vote yet");
+        requireProbes(b, true, false, upgrade);
+        cluster.addVoter(b.self());
+        b.raft().isLagging = true;
+        cluster.step("b is a voter, and far behind the leader");
+        requireProbes(b, true, false, upgrade);
+        b.raft().isLagging = false;
+        cluster.step("b catches up");
+        requireProbes(b, true, true, "An upgrade would wait forever.");
+        requireProbes(a, true, true, "An upgrade would wait forever.");
+    }
+
+    @Test
+    void isLiveUntilItsRaftStops(@TempDir Path folder) throws Exception {
+        WatchedNode a = leader(folder);
+
+        cluster.step("the majority is down");
+        cluster.elect("no node");
+        requireProbes(a, true, false, "It gets calls that it cannot serve.");
+        cluster.step("a's disk fails, and its Raft stops");
+        a.raft().failure().complete("the disk has failed");
+        requireProbes(a, false, false, "It gets calls that it cannot serve.");
+    }
+
+    @Test
+    void isNotReadyWhileItStops(@TempDir Path folder) throws Exception {
+        WatchedNode a = leaderOfThree(folder);
+        FutureTask<Boolean> ready = new FutureTask<>(((ProbedNode) a.node())::isReady);
+        a.raft().beforeChange = ready;
+
+        a.close(READY);
+
+        cluster.require(
+                !ready.isDone() || !ready.get(),
+                "a is ready while it hands over, so it gets new clients.",
+                READY);
+    }
+}
