@@ -2,7 +2,6 @@ package proglog.raft.sim;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Chooses the steps that matter most in a story that is too long to read. Immutable.
 ///
@@ -21,11 +20,19 @@ record Excerpt(Story story) {
         OTHER
     }
 
-    /// The places of the chosen frames, in order. A run without a mistake is told whole.
+    /// The places of the frames that are left when repeats are folded. A run without a mistake is
+    /// told whole.
+    List<Integer> unfolded() {
+        return Repeats.told(
+                story.frames().stream().map(StoryFrame::text).toList(),
+                step -> story.violation().isEmpty() || step == story.marked());
+    }
+
+    /// The places of the frames that are chosen from those, in order.
     List<Integer> steps() {
-        int all = story.frames().size();
-        return IntStream.range(0, all)
-                .boxed()
+        List<Integer> unfolded = unfolded();
+        int all = unfolded.size();
+        return unfolded.stream()
                 .filter(step -> all <= MOST_STEPS || weight(step).compareTo(lightest()) <= 0)
                 .sorted(Comparator.comparing(this::weight).thenComparing(Comparator.reverseOrder()))
                 .limit(story.violation().isPresent() ? MOST_STEPS : all)
@@ -48,9 +55,7 @@ record Excerpt(Story story) {
         StoryFrame frame = story.frames().get(step);
         int server = story.setup().servers().indexOf(frame.step().server());
         ServerView after = frame.servers().get(server);
-        ServerView before =
-                (step == 0 ? story.beginning() : story.frames().get(step - 1).servers())
-                        .get(server);
+        ServerView before = story.before(step).get(server);
         if (step == story.frames().size() - 1 || step == story.marked()) {
             return Weight.FAULT;
         }

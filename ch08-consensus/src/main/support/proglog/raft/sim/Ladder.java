@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import proglog.raft.LogEntry;
 
 /// Draws a story for a terminal: a line for each server, messages between them, and beside each
 /// step what it means. Not thread-safe.
@@ -19,7 +17,7 @@ final class Ladder {
 
     private static final int MARGIN = 2;
     private static final int COLUMN = 15;
-    private static final int WIDTH = 130;
+    static final int WIDTH = 130;
 
     private final Story story;
     private final List<String> servers;
@@ -43,20 +41,30 @@ final class Ladder {
             write(names, column(server), servers.get(server));
         }
         drawing.append(new String(names).stripTrailing()).append('\n');
-        List<Integer> steps = new Excerpt(story).steps();
+        Excerpt excerpt = new Excerpt(story);
+        List<Integer> unfolded = excerpt.unfolded();
+        List<Integer> steps = excerpt.steps();
         int last = -1;
         for (int number : steps) {
             if (last < story.faultless() && number >= story.faultless()) {
                 drawing.append("  From here on all servers run and all messages arrive.\n");
             }
+            if (number > 0 && !unfolded.contains(number - 1)) {
+                drawFold(number - unfolded.get(unfolded.indexOf(number) - 1) - 1, number);
+            }
             drawStep(number + 1, story.frames().get(number), number == story.marked());
             last = number;
         }
-        if (steps.size() < story.frames().size()) {
+        if (steps.size() < unfolded.size()) {
             drawing.append(
                     "  These are the %s of %s steps that matter most; the page has all.\n"
                             .formatted(steps.size(), story.frames().size()));
         }
+    }
+
+    private void drawFold(int steps, int next) {
+        drawing.append(new String(lifelines(story.frames().get(next))).replace('│', '⋮'))
+                .append("      (%s more steps like those above)\n".formatted(steps));
     }
 
     private void drawStep(int number, StoryFrame frame, boolean isMarked) {
@@ -140,32 +148,19 @@ final class Ladder {
                                                 violation.property().title(),
                                                 violation.getMessage(),
                                                 violation.property().sentence())));
-        if (story.frames().isEmpty()
-                || story.frames().getLast().servers().stream()
-                        .allMatch(server -> server.lastIndex() == 0)) {
-            return;
+        List<String> waits = story.waits();
+        if (!waits.isEmpty()) {
+            drawing.append("\nIn the end:\n");
+            waits.forEach(wait ->
+                    drawing.append("  ")
+                            .append(String.join("\n    ", wrap(wait, WIDTH - 4)))
+                            .append('\n'));
         }
-        drawing.append(
-                "\n"
-                    + "The logs in the end, as value/term; what stands before ║ is committed as far"
-                    + " as the server knows:\n");
-        for (ServerView server : story.frames().getLast().servers()) {
-            drawing.append("  %s  term %-3s ".formatted(server.name(), server.term()));
-            drawing.append(server.discarded() > 0 ? "snapshot to " + server.discarded() + " " : "");
-            drawing.append(entries(server, 0, server.commitIndex())).append("║ ");
-            drawing.append(entries(server, server.commitIndex(), Long.MAX_VALUE).stripTrailing());
-            drawing.append('\n');
-        }
+        drawing.append(new LogTable(story.end().stream().filter(this::takesPart).toList()).draw());
     }
 
-    private static String entries(ServerView server, long after, long to) {
-        return server.entries().stream()
-                .filter(entry -> entry.index() > after && entry.index() <= to)
-                .map(Ladder::entry)
-                .collect(Collectors.joining());
-    }
-
-    private static String entry(LogEntry entry) {
-        return "%s/%s ".formatted(ServerView.word(entry), entry.term());
+    // A server that a script plays has no log.
+    private boolean takesPart(ServerView server) {
+        return story.steps().stream().anyMatch(one -> one.step().server().equals(server.name()));
     }
 }

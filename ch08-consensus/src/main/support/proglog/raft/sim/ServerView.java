@@ -2,6 +2,7 @@ package proglog.raft.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import proglog.raft.LogEntry;
 import proglog.raft.PersistentState;
 import proglog.raft.RaftCore;
@@ -15,6 +16,7 @@ import proglog.raft.VoterSet;
 /// @param onDisk index of the last entry that is on its disk
 /// @param discarded index of the last entry that a snapshot stands for
 /// @param entries those after it
+/// @param voters according to its log; none while it is down
 record ServerView(
         String name,
         boolean isUp,
@@ -24,7 +26,8 @@ record ServerView(
         long commitIndex,
         long onDisk,
         long discarded,
-        List<LogEntry> entries) {
+        List<LogEntry> entries,
+        List<String> voters) {
 
     static ServerView of(SimulatedServer server) {
         return server.isUp() ? running(server) : down(server);
@@ -46,7 +49,8 @@ record ServerView(
                 raft.commitIndex(),
                 server.disk().lastIndex(),
                 discarded,
-                List.copyOf(entries));
+                List.copyOf(entries),
+                raft.log().voters().servers());
     }
 
     private static ServerView down(SimulatedServer server) {
@@ -61,11 +65,19 @@ record ServerView(
                 discarded,
                 server.disk().lastIndex(),
                 discarded,
-                stored.entries());
+                stored.entries(),
+                List.of());
     }
 
     long lastIndex() {
         return discarded + entries.size();
+    }
+
+    /// The entry at `index`, unless the log ends before it or a snapshot stands for it.
+    Optional<LogEntry> entry(long index) {
+        return index > discarded && index <= lastIndex()
+                ? Optional.of(entries.get((int) (index - discarded) - 1))
+                : Optional.empty();
     }
 
     boolean leads() {
@@ -74,21 +86,16 @@ record ServerView(
 
     /// Whether the log has an entry of `term` at `index`, as far as can be seen.
     boolean has(long index, long term) {
-        return index <= discarded
-                || (index <= lastIndex()
-                        && entries.get((int) (index - discarded) - 1).term() == term);
+        return index <= discarded || entry(index).filter(one -> one.term() == term).isPresent();
     }
 
     /// The last index up to which this log and `other` are the same.
     long sameAs(ServerView other) {
         long same = Math.max(discarded, other.discarded);
-        while (same < lastIndex()
-                && same < other.lastIndex()
-                && entries.get((int) (same - discarded))
-                        .equals(other.entries.get((int) (same - other.discarded)))) {
+        while (entry(same + 1).isPresent() && entry(same + 1).equals(other.entry(same + 1))) {
             same++;
         }
-        return same;
+        return Math.min(same, Math.min(lastIndex(), other.lastIndex()));
     }
 
     /// What an entry holds, in a word.

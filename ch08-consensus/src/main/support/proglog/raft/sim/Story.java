@@ -11,25 +11,22 @@ import java.util.Optional;
 /// @param frames the same as it is told, without the ticks that had no effect
 /// @param faultless how many of them it took until everything worked
 /// @param violation what was wrong in the end, if anything was
+/// @param end the servers after the last step. A run without progress goes on beyond its frames
 record Story(
         Setup setup,
         List<ServerView> beginning,
         List<TimedStep> steps,
         List<StoryFrame> frames,
         int faultless,
-        Optional<PropertyViolation> violation) {
+        Optional<PropertyViolation> violation,
+        List<ServerView> end) {
 
-    private static final int STEPS_OF_RECOVERY = 30;
+    private static final int STEPS_OF_RECOVERY = 150;
 
     static Story of(FailedRun run) {
         List<TimedStep> steps = new ArrayList<>(run.steps());
-        int faultless = told(steps);
-        for (int i = 0;
-                i < run.recovery().size() && told(steps) < faultless + STEPS_OF_RECOVERY;
-                i++) {
-            steps.add(run.recovery().get(i));
-        }
-        return tell(run.setup(), steps, faultless, Optional.of(run.violation()));
+        steps.addAll(run.recovery());
+        return tell(run.setup(), steps, told(run.steps()), Optional.of(run.violation()));
     }
 
     /// A run in which nothing was wrong.
@@ -46,6 +43,18 @@ record Story(
         return (int) frames.stream().takeWhile(frame -> frame.breach().isEmpty()).count();
     }
 
+    /// The servers before the frame at `place`.
+    List<ServerView> before(int place) {
+        return place == 0 ? beginning : frames.get(place - 1).servers();
+    }
+
+    /// Which server waits for what, if the run ends without progress.
+    List<String> waits() {
+        return violation.filter(one -> one.property() == RaftProperty.RECOVERY).isPresent()
+                ? Waits.of(end, steps)
+                : List.of();
+    }
+
     private static Story tell(
             Setup setup,
             List<TimedStep> steps,
@@ -55,30 +64,44 @@ record Story(
         List<ServerView> beginning = views(cluster);
         List<StoryFrame> frames = new ArrayList<>();
         for (TimedStep step : steps) {
-            StoryFrame frame = frame(cluster, step);
-            if (!step.isQuiet()) {
-                frames.add(frame);
+            if (step.isQuiet() || frames.size() >= faultless + STEPS_OF_RECOVERY) {
+                perform(cluster, step);
+            } else {
+                frames.add(frame(cluster, step));
             }
         }
         return new Story(
-                setup, beginning, List.copyOf(steps), List.copyOf(frames), faultless, violation);
+                setup,
+                beginning,
+                List.copyOf(steps),
+                List.copyOf(frames),
+                faultless,
+                violation,
+                views(cluster));
+    }
+
+    private static void perform(SimulatedCluster cluster, TimedStep step) {
+        try {
+            cluster.perform(step);
+        } catch (PropertyViolation _) {
+            // the end of the story, which has it already
+        }
     }
 
     private static StoryFrame frame(SimulatedCluster cluster, TimedStep timed) {
         SimulatedServer server = cluster.server(timed.step().server());
         ServerView before = ServerView.of(server);
-        try {
-            cluster.perform(timed);
-        } catch (PropertyViolation _) {
-            // the end of the story, which has it already
-        }
+        perform(cluster, timed);
         Move move = server.move().orElseThrow();
         List<String> sentences =
                 new ArrayList<>(
                         new Narrator(before, ServerView.of(server), move).tell(timed.step()));
         sentences.addAll(server.clients().takeAnswers());
         return new StoryFrame(
-                timed.step(), String.join(" ", sentences), move.breach(), views(cluster));
+                timed.step(),
+                Repeats.fold(String.join(" ", sentences)),
+                move.breach(),
+                views(cluster));
     }
 
     private static List<ServerView> views(SimulatedCluster cluster) {

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import proglog.raft.LogEntry;
 import proglog.raft.RaftRole;
 
 /// Makes a story a page for a browser, in one file that needs no network. Not thread-safe.
@@ -36,20 +38,23 @@ final class StoryPage {
 
     private String story() {
         String frames =
-                story.frames().stream()
-                        .map(this::frame)
+                IntStream.range(0, story.frames().size())
+                        .mapToObj(place -> frame(story.frames().get(place), story.before(place)))
                         .collect(Collectors.joining(",\n", ",\n", ""));
         return """
-        {"title": %s, "about": %s, "violation": %s, "faultless": %s, "servers": [%s],
+        {"title": %s, "about": %s, "violation": %s, "waits": [%s], "faultless": %s, "servers": [%s],
         "frames": [{"from": -1, "to": -1, "label": "", "text": "The servers start.", "servers": [%s]}%s]}\
         """
                 .formatted(
                         text(title()),
                         text(about()),
                         text(story.violation().map(Throwable::getMessage).orElse("")),
+                        story.waits().stream()
+                                .map(StoryPage::text)
+                                .collect(Collectors.joining(", ")),
                         story.faultless(),
                         servers.stream().map(StoryPage::text).collect(Collectors.joining(", ")),
-                        views(story.beginning()),
+                        views(story.beginning(), List.of()),
                         story.frames().isEmpty() ? "" : frames);
     }
 
@@ -67,7 +72,7 @@ final class StoryPage {
                 .orElse(messages);
     }
 
-    private String frame(StoryFrame frame) {
+    private String frame(StoryFrame frame, List<ServerView> before) {
         return "{\"from\": %s, \"to\": %s, \"label\": %s, \"text\": %s, \"servers\": [%s]}"
                 .formatted(
                         servers.indexOf(frame.from()),
@@ -78,21 +83,33 @@ final class StoryPage {
                                         + frame.breach()
                                                 .map(" ✗ This breaks a rule: "::concat)
                                                 .orElse("")),
-                        views(frame.servers()));
+                        views(frame.servers(), before));
     }
 
-    private static String views(List<ServerView> servers) {
-        return servers.stream().map(StoryPage::view).collect(Collectors.joining(", "));
+    private static String views(List<ServerView> servers, List<ServerView> before) {
+        return IntStream.range(0, servers.size())
+                .mapToObj(i ->
+                        view(
+                                servers.get(i),
+                                before.isEmpty() ? List.of() : before.get(i).entries()))
+                .collect(Collectors.joining(", "));
     }
 
-    private static String view(ServerView server) {
+    // A log is given as the number of entries that it has kept, and the entries after them.
+    private static String view(ServerView server, List<LogEntry> before) {
+        int kept = 0;
+        while (kept < Math.min(before.size(), server.entries().size())
+                && before.get(kept).equals(server.entries().get(kept))) {
+            kept++;
+        }
         String log =
                 server.entries().stream()
+                        .skip(kept)
                         .map(entry ->
                                 "{\"term\": %s, \"word\": %s}"
                                         .formatted(entry.term(), text(ServerView.word(entry))))
                         .collect(Collectors.joining(", "));
-        return "{\"up\": %s, \"role\": %s, \"term\": %s, \"vote\": %s, \"commit\": %s, \"disk\": %s, \"discarded\": %s, \"log\": [%s]}"
+        return "{\"up\": %s, \"role\": %s, \"term\": %s, \"vote\": %s, \"commit\": %s, \"disk\": %s, \"discarded\": %s, \"kept\": %s, \"log\": [%s]}"
                 .formatted(
                         server.isUp(),
                         text(role(server.role())),
@@ -101,6 +118,7 @@ final class StoryPage {
                         server.commitIndex(),
                         server.onDisk(),
                         server.discarded(),
+                        kept,
                         log);
     }
 

@@ -28,11 +28,12 @@ final class LadderTest {
                         run.steps(),
                         run.frames(),
                         STEPS,
-                        Optional.of(violation));
+                        Optional.of(violation),
+                        run.end());
 
         String drawing = Ladder.draw(story);
 
-        assertThat(drawing).contains("30 of 81 steps", "That is a majority");
+        assertThat(drawing).contains("30 of 81 steps", "That is a majority", "In the end:");
         assertThat(numbered(drawing))
                 .hasSize(Excerpt.MOST_STEPS)
                 .last()

@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 /// What has happened in a check so far, for its [Story]. For many threads.
 public class Steps {
 
-    private static final int FIRST_SHOWN = 6;
-    private static final int LAST_SHOWN = 10;
-
     private final List<String> steps = new ArrayList<>();
 
     public final synchronized void step(String step) {
@@ -20,15 +17,15 @@ public class Steps {
         return List.copyOf(steps);
     }
 
-    /// The story so far. A long one leaves out its middle.
+    /// The story of a call that does not end: see [Story#ofStall].
+    public final Story stall(String broken, String advice) {
+        WaitingThreads.ofTheReader().forEach(this::step);
+        return story(broken, advice, null);
+    }
+
+    /// The story so far.
     public Story story(String broken, String advice, @Nullable Throwable cause) {
-        List<String> shown = new ArrayList<>(steps());
-        int leftOut = shown.size() - FIRST_SHOWN - LAST_SHOWN;
-        if (leftOut > 1) {
-            shown.subList(FIRST_SHOWN, FIRST_SHOWN + leftOut).clear();
-            shown.add(FIRST_SHOWN, "… and %s more steps".formatted(leftOut));
-        }
-        Story story = new Story(broken, shown, advice);
+        Story story = new Story(broken, steps(), advice);
         story.initCause(cause);
         return story;
     }

@@ -1,23 +1,51 @@
 package proglog.course;
 
+import java.util.ArrayList;
 import java.util.List;
+import proglog.raft.sim.Repeats;
 
 /// A failed check, told as what happened, step by step. `./learn check` prints it whole.
+///
+/// Steps and sentences that repeat are folded. A story that is still long leaves out its middle.
 public final class Story extends AssertionError {
 
+    private static final int FIRST_SHOWN = 6;
+    private static final int LAST_SHOWN = 14;
+
     /// @param broken the promise that was broken, in one sentence
-    /// @param steps what led to it, in order; few enough to read at a glance
+    /// @param steps what led to it, in order
     /// @param advice what to look at in the code, as a question or a hint
     public Story(String broken, List<String> steps, String advice) {
-        super(text(broken, steps, advice));
+        super(broken + "\n\n" + text(steps) + advice);
     }
 
-    private static String text(String broken, List<String> steps, String advice) {
-        StringBuilder text = new StringBuilder(broken).append("\n\n");
-        for (int i = 0; i < steps.size(); i++) {
-            String number = String.valueOf(i + 1);
-            text.append("%4s. %s\n".formatted(number, steps.get(i)));
+    /// The story of a call that does not end. It closes with where the reader's threads wait.
+    public static Story ofStall(String broken, List<String> steps, String advice) {
+        List<String> all = new ArrayList<>(steps);
+        all.addAll(WaitingThreads.ofTheReader());
+        return new Story(broken, all, advice);
+    }
+
+    private static String text(List<String> steps) {
+        List<Integer> told = new ArrayList<>(Repeats.told(steps, _ -> false));
+        int afterMiddle = -1;
+        if (told.size() > FIRST_SHOWN + 1 + LAST_SHOWN) {
+            told.subList(FIRST_SHOWN, told.size() - LAST_SHOWN).clear();
+            afterMiddle = told.get(FIRST_SHOWN);
         }
-        return text.append(steps.isEmpty() ? "" : "\n").append(advice).toString();
+        StringBuilder text = new StringBuilder();
+        int next = 0;
+        for (int place : told) {
+            if (place > next) {
+                text.append(
+                        "      (%s more steps%s)\n"
+                                .formatted(
+                                        place - next,
+                                        place == afterMiddle ? "" : " like those above"));
+            }
+            next = place + 1;
+            text.append("%4s. %s\n".formatted(next, Repeats.fold(steps.get(place))));
+        }
+        return text.append(steps.isEmpty() ? "" : "\n").toString();
     }
 }

@@ -21,6 +21,10 @@ public final class StageProof {
 
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
+    // Of a failure. A terminal wraps a long sentence by itself.
+    private static final int MOST_LINES = 70;
+    private static final int MOST_COLUMNS = 400;
+
     /// What a trial should end with: green, or a failure that has these words.
     private record Expected(Stage stage, Trial trial, Optional<String> words) {}
 
@@ -308,6 +312,12 @@ public final class StageProof {
         if (one.words().isEmpty() && !findings.isGreen()) {
             problems.add("%s should be green:\n%s".formatted(one.trial().name(), said));
         }
+        boolean isMistake = one.words().filter(words -> !words.isEmpty()).isPresent();
+        if (isMistake && !isShort(said)) {
+            problems.add(
+                    "%s should fail in at most %s lines of %s characters:\n%s"
+                            .formatted(one.trial().name(), MOST_LINES, MOST_COLUMNS, said));
+        }
         boolean isRed = outcome.results().stream().anyMatch(result -> !result.isOk());
         one.words()
                 .filter(words -> !isRed || !said.contains(words))
@@ -318,5 +328,10 @@ public final class StageProof {
                                                 one.trial().name(),
                                                 words.isEmpty() ? "" : " with '" + words + "'",
                                                 said)));
+    }
+
+    private static boolean isShort(String failure) {
+        return failure.lines().count() <= MOST_LINES
+                && failure.lines().allMatch(line -> line.length() <= MOST_COLUMNS);
     }
 }

@@ -28,7 +28,8 @@ import proglog.raft.Raft;
 final class MistakesTest {
 
     private static final int SEEDS = 2000;
-    private static final int STEPS = 60;
+    private static final int MOST_LINES = 70;
+    private static final int MOST_COLUMNS = 250;
 
     static List<Mistake> mistakes() throws IOException {
         return Mistake.all();
@@ -46,7 +47,8 @@ final class MistakesTest {
 
         assertThat(story).as("what the simulator finds").isNotEmpty();
         assertThat(mistake.breaks()).contains(story.lines().findFirst().orElseThrow());
-        assertThat(story.lines().count()).as(story).isLessThan(2 * STEPS);
+        assertThat(story.lines().count()).as(story).isLessThanOrEqualTo(MOST_LINES);
+        assertThat(story.lines()).allMatch(line -> line.length() <= MOST_COLUMNS);
     }
 
     private static void compile(Mistake mistake, Path folder) throws IOException {

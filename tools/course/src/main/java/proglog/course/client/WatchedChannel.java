@@ -148,10 +148,12 @@ final class WatchedChannel implements AutoCloseable {
         for (int i = 0; i < 20; i++) {
             idle = idle.thenCompose(tasks -> CompletableFuture.supplyAsync(() -> tasks, tasks));
         }
-        cluster.require(
-                eventually(idle::isDone),
-                "The channel stalls: a method has not returned to the synchronization context.",
-                "Never wait for a server there. Use a future stub, or args.getOffloadExecutor().");
+        if (!eventually(idle::isDone)) {
+            throw cluster.stall(
+                    "The channel stalls: a method has not returned to the synchronization context.",
+                    "Never wait for a server there. Use a future stub, or"
+                            + " args.getOffloadExecutor().");
+        }
     }
 
     String result() {

@@ -68,7 +68,7 @@ record WatchedClient(ScriptedCluster cluster, Client client) implements AutoClos
             }
             if (!append.isDone()) {
                 String broken = "An append has not ended after %s s.".formatted(LIMIT.toSeconds());
-                throw cluster.story(broken, advice, null);
+                throw cluster.stall(broken, advice);
             }
             return append.get();
         } finally {

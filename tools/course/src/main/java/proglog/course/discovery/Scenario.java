@@ -120,7 +120,12 @@ final class Scenario {
 
     /// Requires that all nodes are right, [#PATIENCE] ticks after a change, and that they stay so.
     void requireSettled(String advice) {
-        require(this::anyError, PATIENCE + " ticks after the last change, ", advice);
+        wrong(this::anyError)
+                .ifPresent(wrong -> {
+                    network.timeline.addWait(network.now(), wrong.observer(), wrong.subject());
+                    String when = PATIENCE + " ticks after the last change, ";
+                    throw story(wrong.observer(), wrong.subject(), when + wrong.text(), advice);
+                });
         hold(STEADY, this::anyError, advice);
     }
 

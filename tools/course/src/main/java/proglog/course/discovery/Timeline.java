@@ -21,10 +21,26 @@ final class Timeline {
         return List.copyOf(events);
     }
 
-    /// At most twelve lines that show how `observer` came to its belief about `subject`.
+    /// Ends a run in which `observer` does not learn the truth about `subject`, with what it waits
+    /// for.
+    void addWait(int now, String observer, String subject) {
+        String heard =
+                last(1, events.size(), e -> e.kind() == Kind.SENT && e.is(subject, observer))
+                        .stream()
+                        .map(index ->
+                                "the last packet from %s to it was sent at tick %s"
+                                        .formatted(subject, events.get(index).tick()))
+                        .findFirst()
+                        .orElse("no packet from %s has reached it".formatted(subject));
+        String text =
+                "%s still waits to learn the state of %s; %s".formatted(observer, subject, heard);
+        add(new Event(now, Kind.SCRIPT, observer, subject, text));
+    }
+
+    /// At most thirteen lines that show how `observer` came to its belief about `subject`.
     List<String> explain(String observer, String subject) {
         int end = events.size();
-        SortedSet<Integer> chosen = new TreeSet<>(last(3, end, e -> e.kind() == Kind.SCRIPT));
+        SortedSet<Integer> chosen = new TreeSet<>(last(4, end, e -> e.kind() == Kind.SCRIPT));
         chosen.addAll(last(2, end, e -> e.isBelief() && e.is(observer, subject)));
         chosen.addAll(last(2, end, e -> e.isBelief() && e.subject().equals(subject)));
         chosen.addAll(last(1, end, e -> e.kind() == Kind.SENT && e.is(subject, observer)));

@@ -35,7 +35,7 @@ record Actor<T>(FutureTask<T> task, Thread thread) implements AutoCloseable {
         try {
             return task.get(LIMIT.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
-            throw new Story(hangs, steps, advice);
+            throw Story.ofStall(hangs, steps, advice);
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof Error error) {
                 throw error;

@@ -205,7 +205,7 @@ final class WatchedNode {
                     failure.getCause());
         } catch (TimeoutException _) {
             String broken = "%s has not ended after %s s.".formatted(name, LIMIT.toSeconds());
-            throw cluster.story(broken, advice, null);
+            throw cluster.stall(broken, advice);
         }
     }
 

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import proglog.Bytes;
@@ -15,6 +17,7 @@ import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.ConsensusStats;
 import proglog.consensus.StateMachine;
 import proglog.course.Engines;
 import proglog.course.Story;
@@ -31,6 +34,7 @@ final class RealNodes {
     private final Path folder;
     private final String advice;
     private final List<String> steps = new ArrayList<>();
+    private final Map<String, Consensus<Long>> nodes = new TreeMap<>(); // the last of each name
 
     /// @param advice for a step that does not end
     RealNodes(RaftServer.Factory factory, Path folder, String advice) {
@@ -46,7 +50,10 @@ final class RealNodes {
     }
 
     Consensus<Long> start(ConsensusConfig node, StateMachine<Long> machine) throws IOException {
-        return Engines.start(factory, node, Engines.certificates(folder.resolve("certs")), machine);
+        Path certs = Engines.certificates(folder.resolve("certs"));
+        Consensus<Long> started = Engines.start(factory, node, certs, machine);
+        nodes.put(node.self().name(), started);
+        return started;
     }
 
     static Consensus<Long> leader(List<Consensus<Long>> all) {
@@ -62,11 +69,27 @@ final class RealNodes {
     void step(String what, Callable<Future<?>> call) {
         steps.add(what);
         if (!Deadline.after(LIMIT).poll(POLL, () -> succeeds(call))) {
+            nodes.forEach(
+                    (name, node) -> steps.add("in the end, " + name + " " + waits(node.stats())));
             throw story(
                     "On real nodes, the last step does not end within %s s."
                             .formatted(LIMIT.toSeconds()),
                     advice);
         }
+    }
+
+    private static String waits(ConsensusStats node) {
+        String log =
+                "its log ends at index %s, and it has applied index %s"
+                        .formatted(node.lastIndex(), node.appliedIndex());
+        return switch (node.role()) {
+            case LEADER ->
+                    "leads term %s; %s; it waits for so many entries to be acknowledged: %s"
+                            .formatted(node.term(), log, new TreeMap<>(node.lag()));
+            case CANDIDATE -> "waits for votes in term %s; %s".formatted(node.term(), log);
+            case FOLLOWER -> "waits for the leader of term %s; %s".formatted(node.term(), log);
+            case FAILED -> "has stopped";
+        };
     }
 
     Story story(String broken, String help) {

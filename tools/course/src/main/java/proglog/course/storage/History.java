@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import proglog.course.Story;
+import proglog.raft.sim.Repeats;
 
 /// What has happened to a log, through all its restarts, and what it has promised. A value is a
 /// string with one character for each byte. For many threads.
 final class History {
 
-    private static final int MOST_STEPS = 12;
     private static final int MOST_DEEDS = 8;
     private static final int MOST_CHARACTERS = 16;
 
@@ -26,10 +26,11 @@ final class History {
 
         @Override
         public String toString() {
-            int left = Math.max(0, deeds.size() - MOST_DEEDS);
+            List<String> folded = Repeats.fold(deeds);
+            int left = Math.max(0, folded.size() - MOST_DEEDS);
             String told =
                     (left > 0 ? "..., " : "")
-                            + String.join(", ", deeds.subList(left, deeds.size()));
+                            + String.join(", ", folded.subList(left, folded.size()));
             return deeds.isEmpty() ? subject : subject + " " + told + ".";
         }
     }
@@ -100,13 +101,7 @@ final class History {
     }
 
     synchronized List<String> steps() {
-        List<String> told = new ArrayList<>();
-        int left = steps.size() > MOST_STEPS ? steps.size() - MOST_STEPS + 1 : 0;
-        if (left > 0) {
-            told.add("(%s earlier steps are left out.)".formatted(left));
-        }
-        steps.subList(left, steps.size()).forEach(step -> told.add(step.toString()));
-        return told;
+        return steps.stream().map(Step::toString).toList();
     }
 
     Story story(String broken, String advice) {

@@ -81,19 +81,19 @@ final class Watchdog implements InvocationInterceptor {
                 seen = now;
             }
         }
-        throw running.entrySet().stream()
-                .map(stuck -> story(stuck.getKey(), stuck.getValue()))
+        throw running.values().stream()
+                .map(Watchdog::story)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the check itself is stuck"));
     }
 
-    private static Story story(Thread thread, Call call) {
+    private static Story story(Call call) {
         History history = call.history().copy();
         history.say(
-                "After %s seconds, %s is still running%s."
-                        .formatted(PATIENCE_SECONDS, call.name(), place(thread.getStackTrace())));
-        return history.story(
+                "After %s seconds, %s is still running.".formatted(PATIENCE_SECONDS, call.name()));
+        return Story.ofStall(
                 "A call of the log does not return.",
+                history.steps(),
                 "Does a loop miss the end of the file, where read returns -1? Is every thread that"
                         + " waits woken, also after a failure?");
     }
