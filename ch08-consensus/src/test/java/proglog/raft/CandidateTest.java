@@ -1,6 +1,9 @@
 package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
+import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 
 import java.util.List;
@@ -71,6 +74,8 @@ final class CandidateTest {
         "abcd, abd, true",
         "abcde, ab, false",
         "abcde, ace, true",
+        "abcdefg, abc, false",
+        "abcdefg, aceg, true",
         "abc, axy, false"
     })
     void aMajorityIsMoreThanHalfOfTheVoters(String names, String some, boolean isMajority) {
@@ -142,6 +147,22 @@ final class CandidateTest {
         assertThat(next.hasWon(new RequestVote.Reply(4, "b", true)))
                 .as("has b won term 4 with its own vote, and a's vote of term 3?")
                 .isFalse();
+    }
+
+    @Test
+    @Order(10)
+    void winsWithLargeNumbers() {
+        ServerState old = far(0);
+        Candidate late = new Candidate(old);
+        late.startElection();
+
+        assertThat(old.takeMessagesOnceStored())
+                .as("b was in term %s. %s", FAR + 1, LARGE)
+                .contains(new OutgoingMessage("a", new RequestVote(FAR + 2, "b", FAR, FAR)));
+        late.hasWon(new RequestVote.Reply(FAR + 2, "b", true));
+        assertThat(late.hasWon(new RequestVote.Reply(FAR + 2, "a", true)))
+                .as("has b won term %s with the votes of a and b? %s", FAR + 2, LARGE)
+                .isTrue();
     }
 
     private boolean hasWon(String voter, boolean granted) {

@@ -2,8 +2,11 @@ package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.afterSnapshot;
 import static proglog.raft.ServerStates.answerTo;
+import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 
 import java.util.List;
@@ -52,6 +55,9 @@ final class CommitTest {
         "0 0 9, 0",
         "9 1 7 3, 3",
         "9 1 5 7 3, 5",
+        "300 300 300, 300",
+        "1000 200 30 1000 4, 200",
+        "4294967297 2 3000000000, 3000000000",
         "1 5000000000 9223372036854775807, 5000000000"
     })
     void findsWhatMoreThanHalfOfTheVotersHaveReached(String reached, long expected) {
@@ -152,6 +158,25 @@ final class CommitTest {
         assertThat(state.commitIndex())
                 .as("a and b have stored indexes 6 to 8; the commit index")
                 .isEqualTo(8);
+    }
+
+    @Test
+    @Order(8)
+    void commitsWithLargeNumbers() {
+        ServerState state = far(300);
+        Leader leader = started(state);
+
+        assertThat(leader.append(COMMAND))
+                .as("b's log ends at index %s; the index of the next. %s", FAR + 301, LARGE)
+                .isEqualTo(FAR + 302);
+        for (String server : List.of("a", "b")) {
+            leader.receive(new AppendEntries.Reply(FAR + 1, server, true, FAR + 302, 0));
+        }
+        assertThat(state.commitIndex())
+                .as(
+                        "a and b have stored index %s of b's term; the commit index. %s",
+                        FAR + 302, LARGE)
+                .isEqualTo(FAR + 302);
     }
 
     private static Leader started(ServerState state) {

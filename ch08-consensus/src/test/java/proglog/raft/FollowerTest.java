@@ -1,11 +1,15 @@
 package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.afterSnapshot;
 import static proglog.raft.ServerStates.answerTo;
 import static proglog.raft.ServerStates.entries;
+import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 import static proglog.raft.ServerStates.terms;
+import static proglog.raft.ServerStates.times;
 import static proglog.raft.ServerStates.untilBlank;
 
 import java.util.List;
@@ -211,6 +215,36 @@ final class FollowerTest {
                                 + " knows about snapshots")
                 .isEqualTo(has(2, 6));
         assertThat(state.log().lastIndex()).as("b's last index").isEqualTo(6);
+    }
+
+    @Test
+    @Order(13)
+    void takesManyEntriesWithLargeNumbers() {
+        ServerState state = far(200);
+        List<LogEntry> sent = entries(FAR + 1, times(150, FAR));
+        sent.addAll(entries(FAR + 151, times(150, FAR + 1)));
+
+        Message answer =
+                send(state, new AppendEntries(FAR + 1, "a", FAR, FAR, sent, FAR + 299, CALL));
+
+        assertThat(answer)
+                .as("a sends 300 entries after index %s. %s", FAR, LARGE)
+                .isEqualTo(has(FAR + 1, FAR + 300));
+        assertThat(state.log().takeUnsaved().equals(sent.subList(150, 300)))
+                .as("b had the first 150: does it write exactly the others? %s", LARGE)
+                .isTrue();
+        assertThat(state.commitIndex()).as("b's commit index. %s", LARGE).isEqualTo(FAR + 299);
+    }
+
+    @ParameterizedTest(name = "term {0}")
+    @Order(14)
+    @CsvSource({"6442450943", "2147483648"})
+    void refusesAnEarlierTermWithLargeNumbers(long term) {
+        Message answer = send(far(0), new AppendEntries(term, "a", 0, 0, List.of(), 0, CALL));
+
+        assertThat(answer)
+                .as("b is in term %s, and a leads term %s. %s", FAR + 1, term, LARGE)
+                .isEqualTo(new AppendEntries.Reply(FAR + 1, "b", false, 0, CALL));
     }
 
     private static Message send(ServerState state, AppendEntries request) {

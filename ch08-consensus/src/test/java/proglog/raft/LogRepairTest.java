@@ -2,10 +2,14 @@ package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.afterSnapshot;
 import static proglog.raft.ServerStates.answerTo;
 import static proglog.raft.ServerStates.entries;
+import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
+import static proglog.raft.ServerStates.times;
 import static proglog.raft.ServerStates.untilBlank;
 
 import java.util.List;
@@ -172,13 +176,57 @@ final class LogRepairTest {
                 .isEqualTo(5);
     }
 
+    @Test
+    @Order(12)
+    void skipsALongTermWithLargeNumbers() {
+        EntryLog log = far(2).log();
+        entries(FAR + 3, times(300, FAR + 1)).forEach(log::append);
+
+        assertThat(log.lastPossibleMatch(FAR + 302))
+                .as("the 300 entries after index %s have one term. %s", FAR + 2, LARGE)
+                .isEqualTo(FAR + 2);
+        assertThat(log.lastPossibleMatch(2 * FAR))
+                .as("the log ends at index %s, far before the leader's. %s", FAR + 302, LARGE)
+                .isEqualTo(FAR + 302);
+    }
+
+    @Test
+    @Order(13)
+    void keepsLargeIndexes() {
+        ServerState old = far(300);
+        Leader late = new Leader(old);
+        late.addFollower("a");
+
+        untilBlank("8e", () -> late.receive(reply(false, FAR + 100)));
+        assertThat(nextIndex(late, old))
+                .as("a refuses, and may match up to index %s; its nextIndex. %s", FAR + 100, LARGE)
+                .isEqualTo(FAR + 101);
+
+        for (long index : List.of(FAR + 200, FAR)) {
+            untilBlank("8e", () -> late.receive(reply(true, index)));
+        }
+        assertThat(List.of(late.matchIndex("a"), nextIndex(late, old)))
+                .as(
+                        "a has stored up to index %s; its matchIndex and nextIndex. %s",
+                        FAR + 200, LARGE)
+                .containsExactly(FAR + 200, FAR + 201);
+    }
+
+    private static AppendEntries.Reply reply(boolean success, long matchIndex) {
+        return new AppendEntries.Reply(FAR + 1, "a", success, matchIndex, 1);
+    }
+
     private void answer(boolean success, long matchIndex) {
         var reply = new AppendEntries.Reply(3, "a", success, matchIndex, 1);
         untilBlank("8e", () -> leader.receive(reply));
     }
 
-    // As the leader's next message shows it.
     private long nextIndex() {
+        return nextIndex(leader, state);
+    }
+
+    // As the leader's next message shows it.
+    private static long nextIndex(Leader leader, ServerState state) {
         leader.sendHeartbeats();
         return ((AppendEntries) state.takeMessages().getLast().message()).prevLogIndex() + 1;
     }

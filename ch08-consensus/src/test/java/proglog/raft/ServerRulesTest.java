@@ -1,6 +1,8 @@
 package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.answerTo;
 import static proglog.raft.ServerStates.inTerm;
 
@@ -246,6 +248,37 @@ final class ServerRulesTest {
 
     @Test
     @Order(14)
+    void comparesLargeTerms() {
+        for (long term : List.of(1000L, FAR, FAR + 1, FAR + 1 + (1L << 32))) {
+            rules.receive(new RequestVote.Reply(term, "a", false));
+            rules.receive(heartbeat(term));
+
+            assertThat(state.currentTerm()).as("b's term. %s", LARGE).isEqualTo(term);
+            assertThat(state.leaderId())
+                    .as("the leader that b knows after a heartbeat of term %s. %s", term, LARGE)
+                    .isEqualTo("a");
+        }
+    }
+
+    @Test
+    @Order(15)
+    void measuresTheSilenceAfterWeeks() {
+        long weeks = 1L << 32;
+        state.timer().advanceTo(weeks);
+        LeaderCalls calls = new LeaderCalls(state);
+        calls.answered("a", 1);
+        assertThat(calls.hasMajority())
+                .as("may b lead on if a has just answered, at %s ms? A time needs a long", weeks)
+                .isTrue();
+
+        state.timer().advanceTo(2 * weeks);
+        assertThat(calls.hasMajority())
+                .as("may b lead on if a answered %s ms ago? A time needs a long", weeks)
+                .isFalse();
+    }
+
+    @Test
+    @Order(16)
     @Timeout(120)
     @Tag("task-8a")
     @Tag("task-8b")

@@ -1,6 +1,7 @@
 package proglog.raft;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import proglog.Bytes;
@@ -9,6 +10,12 @@ import proglog.Bytes;
 final class ServerStates {
 
     static final VoterSet VOTERS = VoterSet.of("a", "b", "c");
+
+    /// Beyond 32 bits. As an int it is the highest, and the next number is the lowest.
+    static final long FAR = 6_442_450_943L;
+
+    /// For the message of a test with such numbers.
+    static final String LARGE = "Terms and indexes need a long, and a Long needs equals";
 
     private ServerStates() {}
 
@@ -20,6 +27,18 @@ final class ServerStates {
     /// The same with a snapshot before these entries, which ends at index 5 with term 2.
     static ServerState afterSnapshot(long term, long... logTerms) {
         return of(term, new Snapshot(5, 2, VOTERS, Bytes.EMPTY), logTerms);
+    }
+
+    /// In term `FAR + 1`, with a snapshot up to index `FAR` of term `FAR`, and so many entries of
+    /// that term after it.
+    static ServerState far(int entries) {
+        return of(FAR + 1, new Snapshot(FAR, FAR, VOTERS, Bytes.EMPTY), times(entries, FAR));
+    }
+
+    static long[] times(int count, long term) {
+        long[] terms = new long[count];
+        Arrays.fill(terms, term);
+        return terms;
     }
 
     private static ServerState of(long term, Snapshot snapshot, long... logTerms) {

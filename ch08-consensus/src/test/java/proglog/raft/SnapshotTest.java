@@ -2,8 +2,11 @@ package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.afterSnapshot;
 import static proglog.raft.ServerStates.entries;
+import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 
 import java.io.IOException;
@@ -184,6 +187,31 @@ final class SnapshotTest {
 
     @Test
     @Order(11)
+    void installsManyPartsWithLargeNumbers() {
+        for (int offset = 0; offset < 300; offset++) {
+            receiver.accept(part(FAR + 1, offset, "x", offset == 299));
+            receiver.accept(part(FAR + 1 + (1L << 32), offset + 1, "y", false));
+        }
+
+        assertThat(installed())
+                .as("the snapshot up to index %s after 300 parts. %s", FAR + 1, LARGE)
+                .isEqualTo("x".repeat(300));
+        assertThat(state.commitIndex()).as("the commit index. %s", LARGE).isEqualTo(FAR + 1);
+    }
+
+    @Test
+    @Order(12)
+    void compactsWithLargeNumbers() {
+        EntryLog old = far(300).log();
+        old.compact(new Snapshot(FAR + 299, FAR, ServerStates.VOTERS, Bytes.EMPTY));
+
+        assertThat(old.from(FAR + 300, Integer.MAX_VALUE))
+                .as("what is left after a snapshot of all but the last entry. %s", LARGE)
+                .isEqualTo(entries(FAR + 300, FAR));
+    }
+
+    @Test
+    @Order(13)
     @Timeout(120)
     void everyPropertyHoldsWhenServersTakeSnapshots() throws IOException {
         Simulations.withSnapshots();

@@ -1,8 +1,11 @@
 package proglog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static proglog.raft.ServerStates.FAR;
+import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.afterSnapshot;
 import static proglog.raft.ServerStates.answerTo;
+import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 
 import org.junit.jupiter.api.MethodOrderer;
@@ -169,6 +172,27 @@ final class VoteTest {
         assertThat(ask("a"))
                 .as("b has read from its disk that it has not voted. Compare names with equals")
                 .isEqualTo(YES);
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @Order(13)
+    @CsvSource({
+        "1, 0, 0, true, the same log",
+        "1, 1, 0, true, a longer log",
+        "1, 3000000000, 0, true, a much longer log",
+        "1, -4294967296, 0, false, a much shorter log",
+        "1, -1, 1, true, a later last term",
+        "1, 1, -4294967296, false, a much earlier last term",
+        "0, 0, 0, false, a request of the term before",
+        "-4294967295, 0, 0, false, a request of a much earlier term"
+    })
+    void comparesLargeNumbers(long term, long index, long lastTerm, boolean granted, String what) {
+        ServerState old = far(0);
+        new Follower(old).answer(new RequestVote(FAR + term, "a", FAR + index, FAR + lastTerm));
+
+        assertThat(answerTo("a", old))
+                .as("b's log ends at index and term %s, and a has %s. %s", FAR, what, LARGE)
+                .isEqualTo(new RequestVote.Reply(FAR + 1, "b", granted));
     }
 
     private Message ask(String candidate) {

@@ -10,22 +10,24 @@ import proglog.raft.Snapshot;
 final class AppliedEntries {
 
     private final ClientHistory history;
-    private final List<LogEntry> entries = new ArrayList<>(); // the entry at index n is at n - 1
+    private final long firstIndex;
+    private final List<LogEntry> entries = new ArrayList<>(); // from firstIndex on
     private final List<MachineState> states =
-            new ArrayList<>(List.of(MachineState.EMPTY)); // by index
+            new ArrayList<>(List.of(MachineState.EMPTY)); // before each of them, and after the last
 
-    AppliedEntries(ClientHistory history) {
+    AppliedEntries(ClientHistory history, long firstIndex) {
+        this.firstIndex = firstIndex;
         this.history = history;
     }
 
     /// A server applies the entry after those that it has applied before.
     void apply(String server, LogEntry entry) {
-        if (entry.index() == states.size()) {
+        if (entry.index() == firstIndex + entries.size()) {
             entries.add(entry);
             states.add(next(entry));
             return;
         }
-        LogEntry other = entries.get((int) entry.index() - 1);
+        LogEntry other = entries.get((int) (entry.index() - firstIndex));
         if (!other.equals(entry)) {
             throw new PropertyViolation(
                     RaftProperty.STATE_MACHINE_SAFETY,
@@ -51,7 +53,7 @@ final class AppliedEntries {
     /// A server replaces its state by that of a snapshot.
     void restore(String server, Snapshot snapshot) {
         long index = snapshot.lastIncludedIndex();
-        if (index >= states.size() || !state(index).isIn(snapshot.data())) {
+        if (index >= firstIndex + entries.size() || !state(index).isIn(snapshot.data())) {
             throw new PropertyViolation(
                     RaftProperty.STATE_MACHINE_SAFETY,
                     "%s restores a snapshot up to index %s that is not what was applied up to there."
@@ -61,6 +63,6 @@ final class AppliedEntries {
 
     /// The state after the entry at `index`.
     MachineState state(long index) {
-        return states.get((int) index);
+        return states.get((int) Math.max(0, index - firstIndex + 1));
     }
 }

@@ -11,9 +11,14 @@ import proglog.raft.RequestVote;
 /// The rules of a [Referee] for giving, asking for and counting votes. Not thread-safe.
 final class ElectionRules {
 
+    private final Scope scope;
     private final Set<String> votes = new HashSet<>(); // that have arrived for the current term
     private boolean hasWon;
     private boolean hasLost; // it has heard another leader of the current term
+
+    ElectionRules(Scope scope) {
+        this.scope = scope;
+    }
 
     /// Whether the server has had the votes of a majority in its current term.
     boolean hasWon() {
@@ -42,7 +47,7 @@ final class ElectionRules {
         count(move);
     }
 
-    private static void checkVote(RequestVote request, Move move) {
+    private void checkVote(RequestVote request, Move move) {
         String candidate = request.candidateId();
         boolean isFree =
                 request.term() > move.term
@@ -66,8 +71,9 @@ final class ElectionRules {
                 "votes a second time in term %s: it has voted for %s.",
                 request.term(),
                 move.votedFor);
+        // While the first leader stays, only its own late request can name an older log.
         move.require(
-                isUpToDate,
+                isUpToDate || !scope.includes(Scope.NEW_LEADERS),
                 "votes for a log that is less up-to-date, and may lack committed entries. It ends"
                         + " at index %s with term %s, its own at index %s with term %s.",
                 request.lastLogIndex(),

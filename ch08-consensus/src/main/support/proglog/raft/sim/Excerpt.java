@@ -25,7 +25,10 @@ record Excerpt(Story story) {
     List<Integer> unfolded() {
         return Repeats.told(
                 story.frames().stream().map(StoryFrame::text).toList(),
-                step -> story.violation().isEmpty() || step == story.marked());
+                step ->
+                        story.violation().isEmpty()
+                                || step == story.marked()
+                                || step == story.faultless());
     }
 
     /// The places of the frames that are chosen from those, in order.

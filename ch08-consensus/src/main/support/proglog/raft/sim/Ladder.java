@@ -148,6 +148,12 @@ final class Ladder {
                                                 violation.property().title(),
                                                 violation.getMessage(),
                                                 violation.property().sentence())));
+        if (story.violation().isPresent() && hasLargeNumbers()) {
+            drawing.append(
+                    "\n"
+                        + "This run has terms or indexes above 127. If smaller ones work, look for"
+                        + " == on a Long, and for an int or a fixed size.\n");
+        }
         List<String> waits = story.waits();
         if (!waits.isEmpty()) {
             drawing.append("\nIn the end:\n");
@@ -157,6 +163,15 @@ final class Ladder {
                             .append('\n'));
         }
         drawing.append(new LogTable(story.end().stream().filter(this::takesPart).toList()).draw());
+    }
+
+    private boolean hasLargeNumbers() {
+        return story.end().stream()
+                        .anyMatch(one -> Math.max(one.term(), one.lastIndex()) > Byte.MAX_VALUE)
+                || story.steps().stream()
+                        .anyMatch(one ->
+                                one.step() instanceof ClusterStep.Deliver deliver
+                                        && deliver.message().term() > Byte.MAX_VALUE);
     }
 
     // A server that a script plays has no log.

@@ -25,7 +25,7 @@ record LogTable(List<ServerView> servers) {
         }
         SortedSet<Long> shown = new TreeSet<>();
         for (long index : byImportance()) {
-            if (servers.stream().anyMatch(one -> one.entry(index).isPresent())
+            if (servers.stream().anyMatch(one -> one.entry(index).isPresent() || index == end)
                     && shown.add(index)) {
                 if (rows(shown).stream().anyMatch(row -> row.length() > Ladder.WIDTH)) {
                     shown.remove(index);

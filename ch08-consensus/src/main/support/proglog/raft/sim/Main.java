@@ -25,8 +25,7 @@ public final class Main {
             """;
 
     private static final Pattern SEEDS = Pattern.compile("(\\d{1,18})(?:\\.\\.(\\d{1,18}))?");
-    private static final int TOLD = 40; // steps of a run in which nothing is wrong
-    private static final int SHOWN = 400; // the same, on a page
+    private static final int SHOWN = 400; // steps of a run without a mistake, on a page
 
     private Main() {}
 
@@ -73,7 +72,7 @@ public final class Main {
             return 1;
         }
         if (isOne) {
-            out.print(Ladder.draw(Simulation.tell(Subject.RAFT, first, TOLD)));
+            out.print(Ladder.draw(Simulation.tell(Subject.RAFT, first, Story.TOLD)));
             write(Simulation.tell(Subject.RAFT, first, SHOWN), page);
         }
         out.println((isOne ? "" : (last - first + 1) + " simulations: ") + "nothing went wrong");

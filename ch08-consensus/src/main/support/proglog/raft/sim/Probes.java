@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import proglog.raft.AppendEntries;
 import proglog.raft.LogEntry;
 import proglog.raft.Message;
@@ -17,6 +18,7 @@ final class Probes {
 
     private static final List<String> SERVERS = List.of("a", "b", "c", "d", "e");
     private static final int TICKS = 15; // less than any election timeout
+    private static final long FAR = (1L << 32) + 1; // a term that, as an int, is 1
 
     private final Subject subject;
     private final Map<String, Probe> probes = new LinkedHashMap<>();
@@ -54,6 +56,7 @@ final class Probes {
                 .yes("b", 1)
                 .gets(new AppendEntries.Reply(5, "c", false, 0, 0))
                 .wake();
+        probe("far-terms").asks("b", 1).asks("c", FAR).asks("b", 1).entries("b", 1, 0, 0, 0);
         Probe refusals = probe("refused-votes").asks("b", 2);
         Probe oldLeader = probe("old-leader").asks("b", 2);
         Probe patience = probe("patience");
@@ -88,6 +91,10 @@ final class Probes {
                 .gets(new RequestVote(3, "c", 5, 1))
                 .gets(new RequestVote(4, "c", 1, 2))
                 .gets(new RequestVote(5, "c", 1, 3));
+        probe("far-logs")
+                .entries("b", FAR, 0, 0, 0, FAR)
+                .gets(new RequestVote(FAR + 1, "c", 5, 1))
+                .entries("c", FAR + 1, 1, 1, 0);
         probe("figure-8").entries("b", 1, 0, 0, 0, 1).wake().yes("c", 2).has("c", 2, 1);
         // What b acknowledged in term 1 has been replaced when a leads again.
         for (String name : List.of("late-answer", "old-match-index")) {
@@ -117,6 +124,11 @@ final class Probes {
         probe("voters-and-crash", 5, 3).gets(change).restart().wake().yes("b", 2);
         probe("lost-change", 5, 3).gets(change).entries("c", 2, 0, 0, 0, 2).wake().yes("b", 3);
         probe("no-voter", 5, 3).wake().yes("d", 1).yes("b", 1).has("d", 1, 1);
+        Probe old = probe("old-voters", 5, 3).gets(change);
+        for (int last = 1; last < 300; last += 30) {
+            old.entries("b", 1, last, 1, 0, LongStream.range(0, 30).map(_ -> 1).toArray());
+        }
+        old.restart().wake().yes("b", 2);
         // Two votes lose among five voters, and would win among the three that b leaves.
         List<LogEntry> removals =
                 List.of(
@@ -149,7 +161,7 @@ final class Probes {
     }
 
     /// What happens to server a, in order.
-    static final class Probe {
+    static final class Probe implements Script {
 
         private final Setup setup;
         private final List<TimedStep> steps = new ArrayList<>();
@@ -158,19 +170,20 @@ final class Probes {
             this.setup = setup;
         }
 
-        Optional<FailedRun> run() {
+        @Override
+        public Optional<FailedRun> run() {
             return Replay.script(setup, steps, new ArrayList<>());
         }
 
-        /// The story of a probe that does not fail.
-        Story story() {
+        @Override
+        public Story story() {
             List<TimedStep> happened = new ArrayList<>();
             var _ = Replay.script(setup, steps, happened);
             return Story.of(setup, happened);
         }
 
         Probe then(ClusterStep step) {
-            steps.add(new TimedStep(0, step));
+            steps.add(new TimedStep(0, setup.subject().origin().shift(step)));
             return this;
         }
 

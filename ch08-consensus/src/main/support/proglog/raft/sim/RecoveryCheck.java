@@ -11,6 +11,9 @@ import proglog.raft.RaftRole;
 final class RecoveryCheck {
 
     private static final int MOST_TIMEOUTS = 30;
+    // A design may need a heartbeat to go back by one entry, and a round trip to send it.
+    private static final int LONG_LOG = 100;
+    private static final int TIMEOUTS_OF_LONG_LOG = 40;
 
     private final SimulatedCluster cluster;
     private final Scheduler scheduler;
@@ -45,6 +48,7 @@ final class RecoveryCheck {
                 cluster.server(setup.servers().getFirst()).countsTicks()
                         ? 2 * MOST_TIMEOUTS
                         : MOST_TIMEOUTS;
+        timeouts += longestLog() / LONG_LOG * TIMEOUTS_OF_LONG_LOG;
         long end = scheduler.nowMillis() + timeouts * Setup.ELECTION_TIMEOUT_MILLIS;
         while (!isRecovered(scope)) {
             if (scheduler.nowMillis() > end) {
@@ -63,6 +67,14 @@ final class RecoveryCheck {
             setup.servers().forEach(server -> scheduler.perform(new ClusterStep.Read(server)));
         }
         scheduler.pass(Setup.ELECTION_TIMEOUT_MILLIS);
+    }
+
+    private long longestLog() {
+        return cluster.servers().stream()
+                .map(server -> server.raft().log())
+                .mapToLong(log -> log.lastIndex() - log.snapshot().lastIncludedIndex())
+                .max()
+                .orElse(0);
     }
 
     private boolean isRecovered(Scope scope) {

@@ -18,7 +18,7 @@ final class Referee {
 
     private final Scope scope;
     private final SimulatedDisk disk;
-    private final ElectionRules elections = new ElectionRules();
+    private final ElectionRules elections;
     private final ReplicationRules replication;
     private final SnapshotRules snapshots = new SnapshotRules();
     private final TimerRules timers = new TimerRules();
@@ -27,6 +27,7 @@ final class Referee {
     Referee(Scope scope, SimulatedDisk disk) {
         this.scope = scope;
         this.disk = disk;
+        this.elections = new ElectionRules(scope);
         this.replication = new ReplicationRules(scope);
     }
 

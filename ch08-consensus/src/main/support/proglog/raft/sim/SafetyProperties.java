@@ -27,6 +27,11 @@ final class SafetyProperties {
     private final Map<String, Leadership> leading = new HashMap<>(); // by server that leads
     private final Map<Place, Logged> logged = new HashMap<>();
     private final List<Committed> committed = new ArrayList<>(); // in the order of their indexes
+    private final long firstIndex;
+
+    SafetyProperties(long firstIndex) {
+        this.firstIndex = firstIndex;
+    }
 
     /// A server has stopped, with `storedTerm` on its disk. If it is the only voter, it may have
     /// written entries for a later term, which it never led for others to see.
@@ -43,8 +48,8 @@ final class SafetyProperties {
         } else {
             leading.remove(raft.id());
         }
-        while (committed.size() < raft.commitIndex()) {
-            LogEntry entry = raft.log().get(committed.size() + 1L);
+        while (firstIndex + committed.size() <= raft.commitIndex()) {
+            LogEntry entry = raft.log().get(firstIndex + committed.size());
             committed.add(new Committed(entry, raft.currentTerm()));
         }
     }

@@ -24,9 +24,10 @@ final class SimulatedCluster {
 
     /// @param isRefereed whether each step is held to the rules, which takes time
     SimulatedCluster(Setup setup, boolean isRefereed) {
+        long firstIndex = setup.subject().origin().index() + 1;
         ClientHistory history = new ClientHistory();
-        AppliedEntries applied = new AppliedEntries(history);
-        SafetyProperties properties = new SafetyProperties();
+        AppliedEntries applied = new AppliedEntries(history, firstIndex);
+        SafetyProperties properties = new SafetyProperties(firstIndex);
         for (String name : setup.servers()) {
             servers.put(
                     name,

@@ -11,7 +11,6 @@ import proglog.raft.LogEntry;
 import proglog.raft.Output;
 import proglog.raft.PersistentState;
 import proglog.raft.Snapshot;
-import proglog.raft.VoterSet;
 
 /// A disk that forgets in a crash what was not synced. Not thread-safe.
 final class SimulatedDisk {
@@ -24,8 +23,7 @@ final class SimulatedDisk {
     private String lastVote; // given to the disk
     private final Deque<Output> writes = new ArrayDeque<>(); // under way, the oldest first
 
-    SimulatedDisk(VoterSet voters) {
-        PersistentState initial = PersistentState.initial(voters);
+    SimulatedDisk(PersistentState initial) {
         this.currentTerm = initial.currentTerm();
         this.votedFor = initial.votedFor();
         this.snapshot = initial.snapshot();

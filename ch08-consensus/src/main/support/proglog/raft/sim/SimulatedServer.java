@@ -10,6 +10,7 @@ import proglog.raft.Output;
 import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
+import proglog.raft.RequestVote;
 import proglog.raft.Snapshot;
 
 /// One server of a simulated cluster: Raft with a disk, a state machine, a clock and clients. Not
@@ -34,7 +35,7 @@ final class SimulatedServer {
     private long clockMillis; // by this server's own clock
     private long lastMillis; // the virtual time at which it was set last
     private long lastApplied;
-    private Standing standing = new Standing(0, "", RaftRole.FOLLOWER, 0);
+    private Standing standing;
     private boolean hasTurned;
 
     SimulatedServer(
@@ -44,15 +45,22 @@ final class SimulatedServer {
             ClientHistory history,
             AppliedEntries applied,
             SafetyProperties properties) {
+        Origin origin = setup.subject().origin();
         this.name = name;
         this.setup = setup;
         this.applied = applied;
         this.properties = properties;
         this.clients = new WaitingClients(history);
-        this.disk = new SimulatedDisk(setup.firstVotersFor(name));
+        this.disk = new SimulatedDisk(origin.disk(setup.firstVotersFor(name)));
         this.isRefereed = isRefereed;
         this.referee = new Referee(setup.subject().scope(), disk);
         this.raft = start();
+        this.lastApplied = disk.lastIndex();
+        this.standing = new Standing(origin.term(), "", RaftRole.FOLLOWER, 0);
+        if (origin.term() > 0 && !setup.subject().scope().includes(Scope.CRASHES)) {
+            // Such a Raft need not read its disk yet, so a message tells it the term.
+            raft.receive(new RequestVote.Reply(origin.term(), name.equals("a") ? "b" : "a", false));
+        }
     }
 
     private RaftCore start() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import proglog.raft.RaftRole;
 
 /// One run of a cluster in which whatever may go wrong does. The seed decides everything: the same
 /// seed is the same run. Not thread-safe.
@@ -13,6 +14,9 @@ final class Simulation {
     private static final int STRICT_STEPS = 400; // a broken rule shows sooner than its harm
     private static final int QUIET_PER_STEP = 5; // a Raft may do nothing at all
     private static final int CONTESTED = 6; // one of so many runs has a Rivalry as its only trouble
+    private static final int PLAIN = 10; // the first seeds, which lessons show, have small numbers
+    private static final int BURSTING = 13; // one of so many runs has a burst of appends
+    private static final int BURST = 130; // leads past 127, the last index with a shared box
 
     private final SplittableRandom random;
     private final Setup setup;
@@ -37,12 +41,33 @@ final class Simulation {
 
     /// Whether `trouble` strikes in the run of `seed`.
     static boolean has(Trouble trouble, long seed) {
-        Simulation simulation = new Simulation(Subject.RAFT, seed);
-        return simulation.rivalry.isEmpty() && simulation.nemesis.strikesWith(trouble);
+        return new Simulation(Subject.RAFT, seed).has(trouble);
     }
 
-    /// Returns what went wrong in the run of `seed`, if anything did.
+    private boolean has(Trouble trouble) {
+        return rivalry.isEmpty() && nemesis.strikesWith(trouble);
+    }
+
+    /// Returns what went wrong in the run of `seed`, if anything did. A failure with large numbers
+    /// is told with the smallest numbers that show it, too.
     static Optional<FailedRun> run(Subject subject, long seed) {
+        List<Origin> origins = origins(subject, seed);
+        return runOnce(subject.from(origins.getLast()), seed)
+                .map(failure ->
+                        origins.subList(0, origins.size() - 1).stream()
+                                .flatMap(origin -> runOnce(subject.from(origin), seed).stream())
+                                .findFirst()
+                                .orElse(failure));
+    }
+
+    // A run begins with a snapshot only if it takes snapshots anyway: stage 8f cannot install one.
+    private static List<Origin> origins(Subject subject, long seed) {
+        return seed >= PLAIN && seed % 5 < 2
+                ? Origin.all(new Simulation(subject, seed).has(Trouble.SNAPSHOT))
+                : List.of(Origin.ZERO);
+    }
+
+    private static Optional<FailedRun> runOnce(Subject subject, long seed) {
         Simulation simulation = new Simulation(subject, seed);
         try {
             simulation.run();
@@ -56,17 +81,10 @@ final class Simulation {
 
     /// The first steps of a run in which nothing goes wrong.
     static Story tell(Subject subject, long seed, int mostSteps) {
-        Simulation simulation = new Simulation(subject, seed);
+        Simulation simulation =
+                new Simulation(subject.from(origins(subject, seed).getLast()), seed);
         simulation.run();
-        List<TimedStep> first = new ArrayList<>();
-        int told = 0;
-        for (TimedStep step : simulation.steps) {
-            if (told < mostSteps) {
-                first.add(step);
-                told += step.isQuiet() ? 0 : 1;
-            }
-        }
-        return Story.of(simulation.setup, first);
+        return Story.beginningOf(simulation.setup, simulation.steps, mostSteps);
     }
 
     private void run() {
@@ -74,12 +92,20 @@ final class Simulation {
         long nextRequest = 0;
         int quiet = 0;
         int most = setup.subject().isStrict() ? STRICT_STEPS : STEPS;
+        boolean awaitsBurst =
+                setup.seed() % BURSTING == BURSTING - 1
+                        && setup.subject().scope().includes(Scope.REPLICATION);
         while (steps.size() - quiet < most && quiet < QUIET_PER_STEP * most) {
             int before = steps.size();
             SimulatedServer server = scheduler.next();
             if (steps.size() > before && steps.getLast().isQuiet()) {
                 quiet++;
                 continue;
+            }
+            if (awaitsBurst && server.isUp() && server.raft().role() == RaftRole.LEADER) {
+                awaitsBurst = false;
+                most += 3 * BURST;
+                burst(server.name());
             }
             rivalry.ifPresentOrElse(
                     contest -> contest.strikeAfterStepOf(server),
@@ -90,5 +116,13 @@ final class Simulation {
             }
         }
         RecoveryCheck.run(setup, cluster, scheduler.nowMillis(), recovery);
+    }
+
+    // What the leader sends meanwhile is lost, so its followers are far behind.
+    private void burst(String leader) {
+        var append = new TimedStep(scheduler.nowMillis(), new ClusterStep.Append(leader));
+        for (int i = 0; i < BURST; i++) {
+            var _ = cluster.perform(append, steps);
+        }
     }
 }

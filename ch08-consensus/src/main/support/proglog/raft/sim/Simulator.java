@@ -1,6 +1,8 @@
 package proglog.raft.sim;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import proglog.raft.RaftDriver;
@@ -11,8 +13,6 @@ import proglog.raft.RaftServer;
 /// A run has a name: its seed, or a word if it follows a script. The same name, scope and Raft give
 /// the same story.
 public final class Simulator {
-
-    private static final int TOLD = 40; // steps of a run in which nothing is wrong
 
     private final Subject subject;
 
@@ -32,7 +32,7 @@ public final class Simulator {
 
     /// The first scripted run that fails.
     public Optional<Run> findInScripts() {
-        return Probes.of(subject).entrySet().stream()
+        return scripts().entrySet().stream()
                 .flatMap(one -> one.getValue().run().map(f -> told(one.getKey(), f)).stream())
                 .findFirst();
     }
@@ -50,15 +50,31 @@ public final class Simulator {
             long seed = Long.parseLong(name);
             return Simulation.run(subject, seed)
                     .map(failure -> told(name, Shrinker.shrink(failure)))
-                    .orElseGet(() -> new Run(name, Simulation.tell(subject, seed, TOLD)));
+                    .orElseGet(() -> new Run(name, Simulation.tell(subject, seed, Story.TOLD)));
         }
-        Probes.Probe probe = Probes.of(subject).get(name);
-        if (probe == null) {
+        Script script = scripts().get(name);
+        if (script == null) {
             throw new IllegalArgumentException(
                     "there is no run '%s': give a seed, or one of %s"
-                            .formatted(name, Probes.of(subject).keySet()));
+                            .formatted(name, scripts(subject).keySet()));
         }
-        return probe.run().map(f -> told(name, f)).orElseGet(() -> new Run(name, probe.story()));
+        return script.run().map(f -> told(name, f)).orElseGet(() -> new Run(name, script.story()));
+    }
+
+    // Each script from each origin, the small numbers first: `late-vote`, `late-vote@1000`.
+    private Map<String, Script> scripts() {
+        Map<String, Script> all = new LinkedHashMap<>();
+        for (Origin origin : Origin.all(subject.scope().includes(Scope.SNAPSHOTS))) {
+            String suffix = origin.equals(Origin.ZERO) ? "" : "@" + origin.term();
+            scripts(subject.from(origin)).forEach((name, one) -> all.put(name + suffix, one));
+        }
+        return all;
+    }
+
+    private static Map<String, Script> scripts(Subject subject) {
+        Map<String, Script> all = new LinkedHashMap<>(Probes.of(subject));
+        all.putAll(Race.of(subject));
+        return all;
     }
 
     private static Run told(String name, FailedRun failure) {

@@ -21,6 +21,8 @@ record Story(
         Optional<PropertyViolation> violation,
         List<ServerView> end) {
 
+    static final int TOLD = 40; // steps of a run in which nothing is wrong
+
     private static final int STEPS_OF_RECOVERY = 150;
 
     static Story of(FailedRun run) {
@@ -32,6 +34,19 @@ record Story(
     /// A run in which nothing was wrong.
     static Story of(Setup setup, List<TimedStep> steps) {
         return tell(setup, steps, told(steps), Optional.empty());
+    }
+
+    static Story beginningOf(Setup setup, List<TimedStep> steps) {
+        return beginningOf(setup, steps, TOLD);
+    }
+
+    /// The first steps of a run in which nothing was wrong.
+    static Story beginningOf(Setup setup, List<TimedStep> steps, int mostSteps) {
+        int end = 0;
+        for (int told = 0; end < steps.size() && told < mostSteps; end++) {
+            told += steps.get(end).isQuiet() ? 0 : 1;
+        }
+        return of(setup, steps.subList(0, end));
     }
 
     private static int told(List<TimedStep> steps) {

@@ -24,10 +24,11 @@ record StoryFrame(
         return step instanceof ClusterStep.Deliver deliver ? deliver.message().from() : "";
     }
 
-    /// What happened, in a word or two.
+    /// What happened, in a word or two. A long number keeps only its last digits.
     String label() {
         return switch (step) {
-            case ClusterStep.Deliver deliver -> label(deliver.message());
+            case ClusterStep.Deliver deliver ->
+                    label(deliver.message()).replaceAll("\\d{2,}(\\d\\d)", "…$1");
             case ClusterStep.Wake _, ClusterStep.Tick _ -> "timer";
             case ClusterStep.Sync _ -> "disk";
             case ClusterStep.Crash _ -> "crash";
@@ -49,7 +50,7 @@ record StoryFrame(
             case PreVote.Reply reply -> reply.voteGranted() ? "I would" : "no";
             case AppendEntries request -> label(request);
             case AppendEntries.Reply reply ->
-                    (reply.success() ? "has " : "not after ") + reply.matchIndex();
+                    (reply.success() ? "has " : "no: ") + reply.matchIndex();
             case InstallSnapshot _ -> "snapshot";
             case InstallSnapshot.Reply _ -> "go on";
             case TimeoutNow _ -> "lead!";

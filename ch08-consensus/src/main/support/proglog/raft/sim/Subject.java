@@ -7,8 +7,17 @@ import proglog.raft.RaftCore;
 ///
 /// @param isStrict whether a run ends at the first step that breaks a rule. Otherwise it goes on
 ///   until harm is done, and only its story marks that step
-record Subject(RaftCore.Factory factory, Scope scope, boolean isStrict) {
+/// @param origin the term and the index with which a run begins
+record Subject(RaftCore.Factory factory, Scope scope, boolean isStrict, Origin origin) {
 
     /// The package `proglog.raft`, whose methods have checks of their own for the rules.
     static final Subject RAFT = new Subject(Raft::new, Scope.SNAPSHOTS, false);
+
+    Subject(RaftCore.Factory factory, Scope scope, boolean isStrict) {
+        this(factory, scope, isStrict, Origin.ZERO);
+    }
+
+    Subject from(Origin other) {
+        return new Subject(factory, scope, isStrict, other);
+    }
 }

@@ -42,11 +42,11 @@ final class EndingTest {
         assertThat(table.draw().lines().skip(1))
                 .containsExactly(
                         "The logs in the end differ from index 100 on. Their entries, as"
-                            + " value/term:",
+                                + " value/term:",
                         "             index        99       100      101      102      …  200     "
-                            + " …  300",
+                                + " …  300",
                         "  a  term 2  committed 0  blank/1  blank/2  blank/2  blank/2  …  blank/2 "
-                            + " …  blank/2",
+                                + " …  blank/2",
                         "  b  term 2  committed 0  blank/1  blank/1  blank/1  blank/1  …  blank/1");
     }
 
@@ -77,12 +77,12 @@ final class EndingTest {
         assertThat(Waits.of(end, steps))
                 .containsExactly(
                         "a leads term 2, and waits for no one: a majority has acknowledged index 9."
-                            + " Yet it has committed only up to index 3.",
+                                + " Yet it has committed only up to index 3.",
                         "a waits for c to acknowledge index 5. The last reply rejects, with"
-                            + " matchIndex 4.",
+                                + " matchIndex 4.",
                         "b has all entries, and waits for a commit index above 3 from a.",
                         "c waits for the entry at index 5. The last request from a has no entries"
-                            + " after index 9 of term 2.");
+                                + " after index 9 of term 2.");
     }
 
     @Test
@@ -96,7 +96,7 @@ final class EndingTest {
         assertThat(Waits.of(end, List.of(gets("b", new RequestVote(2, "a", 0, 0)))))
                 .contains(
                         "a is a candidate in term 2, and waits for the vote of b, which has voted"
-                            + " for itself, or of c, which has no request.",
+                                + " for itself, or of c, which has no request.",
                         "c waits for a leader of term 2.");
     }
 }

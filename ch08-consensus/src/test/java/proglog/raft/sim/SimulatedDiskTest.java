@@ -15,7 +15,7 @@ final class SimulatedDiskTest {
     private static final LogEntry FIRST = entry(1, 1);
     private static final LogEntry SECOND = entry(2, 1);
 
-    private final SimulatedDisk disk = new SimulatedDisk(VoterSet.of("a"));
+    private final SimulatedDisk disk = new SimulatedDisk(Origin.ZERO.disk(VoterSet.of("a")));
 
     @Test
     void keepsWhatWasSynced() {

@@ -62,7 +62,7 @@ final class StoryTest {
                 .contains(
                         "In the end, a thread waits at StoryTest.java, in CompletableFuture.join.",
                         "In the end, each of 2 threads waits at StoryTest.java for a lock, which"
-                            + " the thread at StoryTest.java holds.");
+                                + " the thread at StoryTest.java holds.");
     }
 
     private static Thread start(Runnable work, Thread.State state) {

@@ -1,0 +1,13 @@
+package proglog.raft.sim;
+
+import java.util.Optional;
+
+/// A run that leaves nothing to chance.
+interface Script {
+
+    /// Returns what goes wrong, if anything does.
+    Optional<FailedRun> run();
+
+    /// The story of a script that does not fail.
+    Story story();
+}
