@@ -15,15 +15,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.engine.BytesMarshaller;
-import proglog.raft.AppendEntries;
-import proglog.raft.InstallSnapshot;
 import proglog.raft.Message;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.wire.MessageBytes;
@@ -52,7 +48,7 @@ final class PeerMessages implements BindableService {
     private final PeerNetwork network;
     private final AddressBook addresses;
     private final RaftInputs inputs;
-    private final Set<String> underWay = ConcurrentHashMap.newKeySet(); // get entries right now
+    private final BulkCalls bulk = new BulkCalls();
 
     /// @param inputs gets the messages of other nodes
     PeerMessages(ClusterNode self, PeerNetwork network, AddressBook addresses, RaftInputs inputs) {
@@ -62,19 +58,12 @@ final class PeerMessages implements BindableService {
         this.inputs = inputs;
     }
 
-    /// Sends a message, and does not wait.
-    ///
-    /// Raft takes a message with entries for lost when a later one was answered before it. It may
-    /// still be on its way, if it is large: then it is not sent a second time beside the first.
+    /// Sends a message, unless [BulkCalls] drops it, and does not wait.
     void send(OutgoingMessage outgoing) {
-        boolean isBulk =
-                outgoing.message() instanceof InstallSnapshot
-                        || (outgoing.message() instanceof AppendEntries append
-                                && !append.entries().isEmpty());
         Optional<ClusterNode> to = addresses.find(outgoing.to());
-        if (to.isPresent() && (!isBulk || underWay.add(outgoing.to()))) {
-            Runnable arrived = isBulk ? () -> underWay.remove(outgoing.to()) : () -> {};
-            call(to.get(), encode(outgoing.message()), arrived);
+        if (to.isPresent()) {
+            bulk.admit(outgoing.to(), outgoing.message())
+                    .ifPresent(ended -> call(to.get(), encode(outgoing.message()), ended));
         }
     }
 
