@@ -137,7 +137,7 @@ final class MessageNarrator {
                 "%s gets a snapshot up to index %s of term %s from %s"
                         .formatted(name, index, request.lastIncludedTerm(), request.from());
         if (before.has(index, request.lastIncludedTerm())) {
-            return gets + ", and has that already.";
+            return gets + ", and has that entry already.";
         }
         return gets + (after.discarded() == index ? ", which replaces its whole log." : ".");
     }
