@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import proglog.course.security.Role;
 
-/// Stage 5d: a CA in a directory of PEM files. The lesson is `ch05-security/README.md`.
+/// Stages 5d to 5g: a CA in a directory of PEM files. The lesson is `ch05-security/README.md`.
 public final class CertificateAuthority {
 
     private CertificateAuthority() {}
