@@ -33,15 +33,20 @@ abstract class DrainChecks extends NodeChecks {
     @Test
     void aStoppingLeaderHandsOver(@TempDir Path folder) throws Exception {
         WatchedNode a = leaderOfThree(folder);
-        a.raft().beforeChange =
-                () -> cluster.step(Layout.isFree(a.rpcSocket()) ? "a rejects calls" : "a serves");
+        CompletableFuture<Void> transfer = a.raft().holdChanges();
 
-        a.close(HAND_OVER);
+        Future<?> closing = a.beginClose();
+        boolean rejectsCalls =
+                eventually(() -> closing.isDone() || cluster.count("transferLeadership") > 0)
+                        && Deadline.after(Duration.ofMillis(200))
+                                .poll(Duration.ofMillis(5), () -> Layout.isFree(a.rpcSocket()));
+        transfer.complete(null);
+        a.await(closing, "close", HAND_OVER);
 
         cluster.require(
-                cluster.count("rejects calls") == 0,
+                !rejectsCalls,
                 "a rejects calls while it still leads, so no node takes an append.",
-                "Hand over first, and shut the server down after that.");
+                "Hand over first, and shut the server down after that. " + HAND_OVER);
         requireLeader(List.of("b", "c"));
         cluster.require(
                 cluster.count("transferLeadership") == 1,
@@ -100,8 +105,7 @@ abstract class DrainChecks extends NodeChecks {
         cluster.elect("a");
         CompletableFuture<Void> commit = a.raft().holdProposals();
         try {
-            Future<?> append =
-                    LogGrpc.newFutureStub(a.channel()).produce(WatchedNode.request(1, "one"));
+            List<Future<?>> appends = a.beginManyAppends();
             boolean isAccepted = eventually(() -> cluster.count("proposes") > 0);
             cluster.require(isAccepted, "An append has not reached Raft.", "Is stage 10a green?");
 
@@ -110,10 +114,12 @@ abstract class DrainChecks extends NodeChecks {
             cluster.require(refusesCalls, "The stopping node still accepts calls.", DRAIN);
             // A node that does not wait needs a moment to cancel the call.
             Deadline.after(Duration.ofMillis(100)).poll(Duration.ofMillis(1), closing::isDone);
-            cluster.step("a majority stores the command");
+            cluster.step("a majority stores the commands");
             commit.complete(null);
 
-            a.await(append, "The append that was under way", DRAIN);
+            for (Future<?> append : appends) {
+                a.await(append, "An append that was under way", DRAIN);
+            }
             a.await(closing, "close", DRAIN);
         } finally {
             commit.complete(null);
@@ -140,7 +146,11 @@ abstract class DrainChecks extends NodeChecks {
 
     @Test
     void cancelsACallThatOutlastsTheGrace(@TempDir Path folder) throws Exception {
-        WatchedNode a = leader(folder);
+        Duration grace = Duration.ofSeconds(1);
+        WatchedNode a = next(folder);
+        a.allow(grace);
+        a.start();
+        cluster.elect("a");
         CompletableFuture<Void> commit = a.raft().holdProposals();
         try {
             Future<?> append =
@@ -150,8 +160,13 @@ abstract class DrainChecks extends NodeChecks {
                     "An append has not reached Raft.",
                     DRAIN);
 
+            Deadline half = Deadline.after(grace.dividedBy(2));
             a.await(a.beginClose(), "close", DRAIN);
 
+            cluster.require(
+                    half.hasPassed(),
+                    "The grace is 1 s, and a has cancelled an append after less than half of that.",
+                    "Do the number and the unit in awaitTermination agree? " + DRAIN);
             cluster.require(
                     eventually(append::isDone),
                     "The client still waits for a node that has stopped.",

@@ -18,7 +18,7 @@ final class FakeCluster extends Steps {
     private final Map<String, Integer> refusals = new HashMap<>();
     private final List<Bytes> commands = new ArrayList<>();
     private String leader = "";
-    private long term;
+    private long term = 1L << 32; // beyond an int
 
     synchronized void addVoter(ClusterNode node) {
         voters.put(node.name(), node);

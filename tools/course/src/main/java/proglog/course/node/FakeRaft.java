@@ -30,6 +30,8 @@ final class FakeRaft extends StubRaft {
     private final @Nullable StateMachine<Long> machine;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> changeGate = CompletableFuture.completedFuture(null);
+    volatile long barrierMillis; // how long a barrier takes
     volatile boolean isLagging; // so that no barrier ends
     volatile Runnable beforeChange = () -> {};
     volatile Runnable beforeClose = () -> {};
@@ -50,6 +52,12 @@ final class FakeRaft extends StubRaft {
     CompletableFuture<Void> holdProposals() {
         gate = new CompletableFuture<>();
         return gate;
+    }
+
+    /// Ends no change of the voters or of the leader until the result is completed.
+    CompletableFuture<Void> holdChanges() {
+        changeGate = new CompletableFuture<>();
+        return changeGate;
     }
 
     @Override
@@ -91,7 +99,10 @@ final class FakeRaft extends StubRaft {
             return new CompletableFuture<>();
         }
         catchUp();
-        return CompletableFuture.completedFuture(null);
+        return barrierMillis == 0
+                ? CompletableFuture.completedFuture(null)
+                : new CompletableFuture<Void>()
+                        .completeOnTimeout(null, barrierMillis, MILLISECONDS);
     }
 
     @Override
@@ -125,7 +136,7 @@ final class FakeRaft extends StubRaft {
             cluster.step(call);
             isChanging = true;
         }
-        return CompletableFuture.runAsync(
+        return changeGate.thenRunAsync(
                 () -> finishChange(name, effect),
                 CompletableFuture.delayedExecutor(CHANGE_MILLIS, MILLISECONDS));
     }

@@ -3,6 +3,7 @@ package proglog.course.node;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.consensus.ClusterNode;
@@ -19,6 +20,7 @@ public abstract class FoundingChecks {
     private static final List<String> PEERS = List.of("b", "a", "c"); // the first is not the least
 
     private final FakeCluster cluster = new FakeCluster();
+    private List<String> peers = PEERS;
 
     /// The reader's rule for an empty disk.
     protected abstract Step decide(String self, Census census);
@@ -32,12 +34,13 @@ public abstract class FoundingChecks {
             Optional<Set<String>> voters,
             Step expected,
             String why) {
-        Step found = decide(self, new Census(PEERS, empty, voters));
+        // A name that has come over the network is equal to the peer's name, not the same object.
+        Step found = decide(String.valueOf(self.toCharArray()), new Census(peers, empty, voters));
         if (found != expected) {
             throw new Story(
                     "%s should %s, but decides to %s.".formatted(self, expected, found),
                     List.of(
-                            "%s starts with an empty disk; the peers are %s".formatted(self, PEERS),
+                            "%s starts with an empty disk; the peers are %s".formatted(self, peers),
                             "these say that their disks are empty: " + empty,
                             voters.map(names -> "a cluster has the voters " + names)
                                     .orElse("no other peer responds")),
@@ -65,6 +68,18 @@ public abstract class FoundingChecks {
                 Step.WAIT,
                 "All start at once, and two founders are two clusters.");
         requireStep("d", Set.copyOf(PEERS), none, Step.WAIT, "Only the first of the peers founds.");
+    }
+
+    @Test
+    void asksEveryPeerInAClusterOfAnySize() {
+        String advice = "Count on no number of peers. Each other peer must be empty.";
+        for (int size : List.of(2, 5, 200)) {
+            peers = IntStream.range(0, size).mapToObj(i -> "n" + i).toList();
+            Set<String> others = Set.copyOf(peers.subList(1, size));
+            Set<String> allButOne = Set.copyOf(peers.subList(1, size - 1));
+            requireStep("n0", others, Optional.empty(), Step.FOUND, advice);
+            requireStep("n0", allButOne, Optional.empty(), Step.WAIT, advice);
+        }
     }
 
     @Test

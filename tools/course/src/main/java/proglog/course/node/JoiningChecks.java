@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,8 +140,15 @@ public abstract class JoiningChecks extends NodeChecks {
 
         b.start(a);
         awaitVoters(List.of(a.self(), b.self()));
-        cluster.elect("b");
+        cluster.silence("c", Integer.MAX_VALUE);
         c.start(a);
+        cluster.require(
+                eventually(() -> cluster.count("addVoter(c)") > 0), "a does not add c.", RUN);
+        cluster.elect("no node");
+        // An election lasts until b has looked at the leadership, if b looks at all.
+        b.raft().isAskedWithin(Duration.ofMillis(250));
+        cluster.elect("b");
+        cluster.silence("c", 0);
 
         awaitVoters(List.of(a.self(), b.self(), c.self()));
     }
@@ -165,10 +174,19 @@ public abstract class JoiningChecks extends NodeChecks {
 
     @Test
     void closingStopsGossip(@TempDir Path folder) throws Exception {
-        String advice = "Gossip and the thread that admits are parts, too. Close them first.";
+        String advice =
+                "Gossip and the thread that admits are parts, too. Close them first, and let admit"
+                        + " throw its InterruptedException.";
         WatchedNode a = leader(folder);
+        CompletableFuture<Void> change = a.raft().holdChanges();
+        next(folder).start(a);
+        cluster.require(eventually(() -> cluster.count("addVoter") > 0), "a does not add b.", RUN);
+        cluster.silence("b", Integer.MAX_VALUE);
 
-        a.close(advice);
+        Future<?> closing = a.beginClose(); // while admit waits for the change
+        Deadline.after(Duration.ofMillis(200)).poll(Duration.ofMillis(1), closing::isDone);
+        change.complete(null);
+        a.await(closing, "close", advice);
 
         cluster.require(
                 eventually(() -> Layout.isFreeForUdp(a.gossipSocket().getPort())),

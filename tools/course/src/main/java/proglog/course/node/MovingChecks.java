@@ -37,6 +37,7 @@ public abstract class MovingChecks {
     private final Steps cluster = new Steps();
     private final Iterator<ClusterNode> free = Engines.localNodes("1", "2", "3", "4").iterator();
     private final Map<String, InetSocketAddress> dns = new ConcurrentHashMap<>();
+    private final AtomicInteger lookups = new AtomicInteger();
     private final List<GossipNode> started = new ArrayList<>();
 
     /// Starts the reader's gossip.
@@ -55,41 +56,40 @@ public abstract class MovingChecks {
     /// Starts a node at a new address, and returns when it has asked DNS.
     private GossipNode start(String name, String tag) throws IOException {
         InetSocketAddress listen = newAddress();
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger asked = new AtomicInteger(); // for its own name
         cluster.step("%s starts at a new address, which DNS does not know yet".formatted(name));
-        GossipNode node =
-                gossip().start(
-                                name,
-                                listen,
-                                PEERS,
-                                tag,
-                                other -> {
-                                    Optional<InetSocketAddress> found =
-                                            Optional.ofNullable(dns.get(other));
-                                    asked.incrementAndGet();
-                                    return found;
-                                });
+        Dns names =
+                other -> {
+                    Optional<InetSocketAddress> found = Optional.ofNullable(dns.get(other));
+                    asked.addAndGet(other.equals(name) ? 1 : 0);
+                    lookups.incrementAndGet();
+                    return found;
+                };
+        GossipNode node = gossip().start(name, listen, PEERS, tag, names);
         started.add(node);
         cluster.require(
                 listen.equals(node.address()), "address() is not `listen`.", "Bind `listen`.");
         cluster.require(
                 Deadline.after(Duration.ofSeconds(5))
-                        .poll(Duration.ofMillis(5), () -> asked.get() > PEERS.size() + 1),
-                name + " does not go on asking DNS.",
+                        .poll(Duration.ofMillis(5), () -> asked.get() > 2),
+                name + " does not go on asking DNS for its own name.",
                 LOOK_UP);
         return node;
     }
 
     private void requireMeeting(GossipNode a, GossipNode b, Map<String, String> tags) {
-        dns.putAll(Map.of("a", a.address(), "b", b.address()));
-        cluster.step("DNS learns the addresses of a and b");
         boolean haveMet =
                 NodeChecks.eventually(() -> a.members().equals(tags) && b.members().equals(tags));
         cluster.require(
                 haveMet,
-                "Both should list %s, but a lists %s and b %s."
+                "Both should list %s, but they list %s and %s."
                         .formatted(tags, a.members(), b.members()),
                 LOOK_UP);
+    }
+
+    private void publish(String name, GossipNode node) {
+        cluster.step("DNS learns the address of " + name);
+        dns.put(name, node.address());
     }
 
     @Test
@@ -100,6 +100,8 @@ public abstract class MovingChecks {
             stranger.send(new DatagramPacket(new byte[] {-1, -1, 7}, 3, a.address()));
         }
         GossipNode b = start("b", "1");
+        publish("a", a);
+        publish("b", b);
         requireMeeting(a, b, Map.of("a", "1", "b", "1"));
         cluster.require(
                 NodeChecks.eventually(() ->
@@ -115,7 +117,61 @@ public abstract class MovingChecks {
                 NodeChecks.eventually(() -> Layout.isFreeForUdp(a.address().getPort())),
                 "The port is still taken after close.",
                 "Close the socket.");
-        requireMeeting(start("a", "2"), start("b", "2"), Map.of("a", "2", "b", "2"));
+        GossipNode movedA = start("a", "2");
+        GossipNode movedB = start("b", "2");
+        publish("a", movedA);
+        publish("b", movedB);
+        requireMeeting(movedA, movedB, Map.of("a", "2", "b", "2"));
+    }
+
+    @Test
+    void aNodeThatIsNoSeedFollowsItsOwnNameAndItsSeed() throws IOException {
+        GossipNode a = start("a", "1");
+        publish("a", a);
+        GossipNode x;
+        try (var former = new DatagramSocket(0, Layout.HOST)) {
+            dns.put("x", new InetSocketAddress(Layout.HOST, former.getLocalPort()));
+            cluster.step("x is no seed, and DNS still has its former address");
+            x = start("x", "1");
+            requireMeeting(a, x, Map.of("a", "1", "x", "1"));
+
+            publish("x", x);
+
+            former.setSoTimeout(1_000); // several periods, in each of which a pings x
+            cluster.require(
+                    NodeChecks.eventually(() -> isSilent(former)),
+                    "Packets for x still go to its former address.",
+                    "x announces the address that its Swim was made with. " + LOOK_UP);
+        }
+
+        cluster.step("a stops");
+        a.close();
+        GossipNode moved = start("a", "2");
+        publish("a", moved);
+        requireMeeting(moved, x, Map.of("a", "2", "x", "1"));
+    }
+
+    private static boolean isSilent(DatagramSocket socket) {
+        try {
+            socket.receive(new DatagramPacket(new byte[1], 1));
+            return false;
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    @Test
+    void pausesBetweenItsLookups() throws IOException {
+        long begin = System.nanoTime();
+        start("a", "1");
+        Deadline.never().pause(Duration.ofMillis(300));
+
+        int rounds = lookups.get() / (PEERS.size() + 1);
+        long millis = (System.nanoTime() - begin) / 1_000_000;
+        cluster.require(
+                rounds <= 3 + millis / 100,
+                "a has looked up all names %s times in %s ms.".formatted(rounds, millis),
+                "A lookup can take long, and holds up the pings. Make one on every twelfth tick.");
     }
 
     @Test

@@ -3,6 +3,8 @@ package proglog.course.node;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +71,8 @@ public abstract class ProbeChecks extends NodeChecks {
         cluster.step("b is a voter, and far behind the leader");
         requireProbes(b, true, false, upgrade);
         b.raft().isLagging = false;
-        cluster.step("b catches up");
+        b.raft().barrierMillis = 50;
+        cluster.step("b catches up, and its barrier takes 50 ms");
         requireProbes(b, true, true, "An upgrade would wait forever.");
         requireProbes(a, true, true, "An upgrade would wait forever.");
     }
@@ -77,6 +80,7 @@ public abstract class ProbeChecks extends NodeChecks {
     @Test
     void isLiveUntilItsRaftStops(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
+        requireProbes(a, true, true, "An upgrade would wait forever.");
 
         cluster.step("the majority is down");
         cluster.elect("no node");
@@ -89,14 +93,20 @@ public abstract class ProbeChecks extends NodeChecks {
     @Test
     void isNotReadyWhileItStops(@TempDir Path folder) throws Exception {
         WatchedNode a = leaderOfThree(folder);
-        FutureTask<Boolean> ready = new FutureTask<>(((ProbedNode) a.node())::isReady);
-        a.raft().beforeChange = ready;
+        CompletableFuture<Void> transfer = a.raft().holdChanges();
+        try {
+            Future<?> closing = a.beginClose();
+            cluster.require(
+                    eventually(() -> cluster.count("transferLeadership") > 0),
+                    "a does not hand over.",
+                    "Is stage 10d green?");
 
-        a.close(READY);
+            requireProbes(a, true, false, "It gets new clients while it hands over.");
 
-        cluster.require(
-                !ready.isDone() || !ready.get(),
-                "a is ready while it hands over, so it gets new clients.",
-                READY);
+            transfer.complete(null);
+            a.await(closing, "close", "Is stage 10d green?");
+        } finally {
+            transfer.complete(null);
+        }
     }
 }

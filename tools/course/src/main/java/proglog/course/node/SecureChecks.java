@@ -132,6 +132,29 @@ public abstract class SecureChecks extends DrainChecks {
     }
 
     @Test
+    @Order(-5)
+    void aWrongAclLeavesNothingOpen(@TempDir Path folder) throws IOException {
+        String advice = "Make the builder before you open the log, and let its failure out.";
+        acl = "root prodcue";
+        WatchedNode a = next(folder);
+
+        try {
+            a.start();
+            throw cluster.story(
+                    "The node has started with the ACL '%s'.".formatted(acl),
+                    "Intercept with AccessList.parse(pod.acl()). " + advice,
+                    null);
+        } catch (IOException | IllegalArgumentException failure) {
+            cluster.step("the start throws " + failure);
+        }
+
+        cluster.require(
+                !a.runsRaft() && !a.hasOpenFiles(),
+                "Raft or the log is open after the failed start.",
+                advice);
+    }
+
+    @Test
     @Order(-4)
     void measuresItsLogAndTracesAllCalls(@TempDir Path folder) throws IOException {
         String advice = "Give one ObservedLog to both the LogMachine and the ReplicatedLog.";
@@ -169,6 +192,7 @@ public abstract class SecureChecks extends DrainChecks {
                 List.of(
                         WiringChecks::onlyTheFounderBeginsACluster,
                         WiringChecks::servesTheLogOfTheCluster,
+                        WiringChecks::listensOnlyAtItsAddress,
                         WiringChecks::closingStopsAllParts,
                         WiringChecks::closesRaftBeforeTheLog,
                         WiringChecks::keepsItsFilesInItsFolder,

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -26,6 +27,7 @@ import proglog.consensus.StateMachine;
 import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 import proglog.v1.ConsumeRequest;
+import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.ProduceRequest;
 
@@ -35,6 +37,9 @@ final class WatchedNode {
 
     /// The longest wait of a check.
     static final Duration LIMIT = Duration.ofSeconds(15);
+
+    private static final long PRODUCER = 1L << 40;
+    private static final int MANY = 300; // more calls than a small pool has threads
 
     private final FakeCluster cluster;
     private final RunningNode.Starter starter;
@@ -147,10 +152,10 @@ final class WatchedNode {
         return channel;
     }
 
-    /// An append by producer 7.
+    /// An append by one producer, always the same.
     static ProduceRequest request(long sequence, String value) {
         return ProduceRequest.newBuilder()
-                .setProducerId(7)
+                .setProducerId(PRODUCER)
                 .setSequence(sequence)
                 .addValues(ByteString.copyFromUtf8(value))
                 .build();
@@ -159,6 +164,25 @@ final class WatchedNode {
     long produce(long sequence, String value, String advice) {
         cluster.step("a client appends '%s' with sequence %s".formatted(value, sequence));
         return call(advice, stub -> stub.produce(request(sequence, value))).getOffset();
+    }
+
+    /// Begins an append for each of many producers, and returns when the node has accepted all.
+    List<Future<?>> beginManyAppends() {
+        String advice =
+                "An append holds its thread while it waits for Raft. Give the builder no executor"
+                        + " with a limit; the default has none.";
+        Function<LogGrpc.LogBlockingStub, ?> ask =
+                stub -> stub.getServers(GetServersRequest.getDefaultInstance());
+        call("Is stage 10a green?", ask); // on one open connection, calls arrive in order
+        cluster.step(MANY + " clients append, and no majority responds yet");
+        List<Future<?>> appends = new ArrayList<>();
+        for (int i = 0; i < MANY; i++) {
+            var append = request(1, "one").toBuilder().setProducerId(PRODUCER + i).build();
+            appends.add(LogGrpc.newFutureStub(channel()).produce(append));
+        }
+        cluster.step("another client asks for the servers");
+        call(advice, ask);
+        return appends;
     }
 
     String consume(long offset, String advice) {

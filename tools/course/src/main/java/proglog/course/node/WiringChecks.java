@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.consensus.ConsensusConfig;
 import proglog.v1.GetServersRequest;
 
@@ -63,6 +65,17 @@ public abstract class WiringChecks extends NodeChecks {
     }
 
     @Test
+    void servesWhileManyAppendsWait(@TempDir Path folder) throws Exception {
+        WatchedNode a = leader(folder);
+        CompletableFuture<Void> commit = a.raft().holdProposals();
+        try {
+            a.beginManyAppends();
+        } finally {
+            commit.completeExceptionally(new LogUnavailableException("no majority"));
+        }
+    }
+
+    @Test
     void listensOnlyAtItsAddress(@TempDir Path folder) throws IOException {
         int port = leader(folder).rpcSocket().getPort();
 
@@ -71,7 +84,7 @@ public abstract class WiringChecks extends NodeChecks {
         cluster.require(
                 !hasSecondAddress || Layout.isFree(new InetSocketAddress("127.0.0.2", port)),
                 "The server listens on all addresses, so the whole network can call it.",
-                "Use NettyServerBuilder.forAddress(config.rpcSocket()), not forPort.");
+                "Use NettyServerBuilder.forAddress, not forPort.");
     }
 
     @Test
