@@ -12,6 +12,8 @@ record Note(Kind kind, Result about, String text) {
     enum Kind {
         /// what the test has measured
         SCORE,
+        /// a part of the reader's work that a green test does not judge
+        UNJUDGED,
         /// why the test could not run on this machine
         UNCHECKED,
         /// the same for a test with the tag `optional`
@@ -40,6 +42,7 @@ record Note(Kind kind, Result about, String text) {
     String line() {
         return switch (kind) {
             case SCORE -> "  score: " + text;
+            case UNJUDGED -> "  not checked: " + text;
             case UNCHECKED -> "  " + text;
             case OPTIONAL -> "  its optional part was not checked: " + text;
         };

@@ -1,16 +1,12 @@
 package proglog.course.node;
 
-import static proglog.course.node.Manifests.last;
+import static proglog.course.node.Schema.amount;
 
-import io.kubernetes.client.custom.Quantity;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import proglog.consensus.EngineKind;
 import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
@@ -24,12 +20,13 @@ final class Container {
             List.of("ca.pem", "server.pem", "server-key.pem", "peer.pem", "peer-key.pem");
 
     private static final String DATA = "/var/lib/mylog";
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
+    private static final List<String> PROGRAM = List.of("/opt/mylog/app/", "/opt/mylog/lib/");
 
     private final Manifests manifests;
     private final String pod;
-    private final Map<String, String> environment = new HashMap<>();
-    private final Set<String> fromConfigMaps = new HashSet<>();
+    private final Environment environment;
+    private final String name;
+    private final List<String> peers;
     private final TreeMap<String, JsonNode> mounts = new TreeMap<>(); // by path, with a final slash
 
     /// The claim that has the node's files; empty if they end with the pod.
@@ -38,104 +35,111 @@ final class Container {
     Container(Manifests manifests, String pod) {
         this.manifests = manifests;
         this.pod = pod;
+        this.environment = new Environment(manifests, pod);
+        this.name = setting("NAME", pod);
+        this.peers = List.of(setting("PEERS", name).split("\\s*,\\s*"));
+        requireProcess();
+        requireSettings();
+        manifests.container().path("volumeMounts").forEach(this::mount);
+        PEMS.forEach(pem -> requireCertificate(setting("CERTS", "/etc/mylog/certs"), pem));
+        JsonNode tmp = mounts.get(mountAbove("/tmp"));
+        require(
+                tmp == null
+                        ? !security("readOnlyRootFilesystem").asBoolean(false)
+                        : isWritable(tmp),
+                "it cannot write to /tmp; mount an emptyDir there");
+        claim = findClaim();
+    }
+
+    private void requireProcess() {
         JsonNode container = manifests.container();
         String image = container.path("image").asString("");
         boolean pulls = container.path("imagePullPolicy").asString("").equals("Always");
         require(
-                image.matches("(.*/)?mylog:(?!latest).+") && (!pulls || image.contains("/")),
+                image.matches("(\\S*/)?mylog:(?!latest)\\w\\S*") && (!pulls || image.contains("/")),
                 "ErrImagePull: the machines have mylog:1, and no registry has " + image);
-        JsonNode account = manifests.pod().path("serviceAccountName");
-        require(
-                account.asString("default").equals("default")
-                        || manifests.find("ServiceAccount", account).isObject(),
-                "there is no ServiceAccount " + account);
         String memory = container.at("/resources/limits/memory").asString("1Gi");
         require(
-                new Quantity(memory).getNumber().longValue() >= 256 << 20,
+                isAtLeast(memory, "256Mi"),
                 "OOMKilled: the node needs 256Mi, and its limit is " + memory);
+        String cpu = container.at("/resources/limits/cpu").asString("1");
+        require(isAtLeast(cpu, "100m"), "it needs a CPU limit of 100m or more, and has " + cpu);
         require(security("runAsUser").asInt(10001) != 0, "it must not run as root");
-        readEnvironment();
+        require(
+                !container
+                        .at("/lifecycle/postStart/exec/command/0")
+                        .asString("")
+                        .matches("(.*/)?(ba)?sh"),
+                "its postStart hook fails, because the image may have no shell; remove the hook");
+        require(
+                manifests
+                        .pod()
+                        .path("dnsPolicy")
+                        .asString("ClusterFirst")
+                        .startsWith("ClusterFirst"),
+                "with that dnsPolicy it finds no names of pods; remove it");
+    }
+
+    // A limit of 0 is none.
+    private static boolean isAtLeast(String quantity, String least) {
+        return amount(quantity).signum() == 0 || amount(quantity).compareTo(amount(least)) >= 0;
+    }
+
+    private void requireSettings() {
+        String bind = setting("BIND", "0.0.0.0");
+        require(
+                List.of("0.0.0.0", "::", Environment.POD_IP, pod, host(pod)).contains(bind),
+                "with MYLOG_BIND=%s no peer and no probe reaches it at its pod's address; remove that variable"
+                        .formatted(bind));
+        List<String> engines = Stream.of(EngineKind.values()).map(EngineKind::toString).toList();
+        require(
+                engines.contains(setting("ENGINE", "course")),
+                "MYLOG_ENGINE must be one of " + engines);
+        require(setting("FAULT", "").isEmpty(), "MYLOG_FAULT makes it lose a record; remove that");
+        require(
+                setting("DATA", "/").startsWith("/") && setting("CERTS", "/").startsWith("/"),
+                "MYLOG_DATA and MYLOG_CERTS must be absolute paths");
         for (String line : acl().lines().toList()) {
             require(
                     line.strip().matches("\\S*(\\s+(produce|consume))*"),
                     "the ACL has an unknown action in the line '%s'".formatted(line));
         }
-        for (JsonNode mount : container.path("volumeMounts")) {
-            require(volume(mount).isObject(), "no volume is called " + mount.path("name"));
-            mounts.put(folder(mount.path("mountPath").asString()), mount);
+    }
+
+    /// What the container has that the model does not judge, beyond the paths of the [Schema].
+    List<String> unchecked() {
+        List<String> unchecked = new ArrayList<>();
+        String image = manifests.container().path("image").asString();
+        if (!image.equals("mylog:1")) {
+            unchecked.add("the image " + image);
         }
-        PEMS.forEach(pem -> requireCertificate(setting("CERTS", "/etc/mylog/certs"), pem));
-        require(
-                !security("readOnlyRootFilesystem").asBoolean(false) || mounts.containsKey("/tmp/"),
-                "it cannot write to /tmp; mount an emptyDir there");
-        claim = findClaim();
+        for (String limit : manifests.container().at("/resources/limits").propertyNames()) {
+            if (!limit.equals("memory")) {
+                unchecked.add("whether resources.limits.%s is enough".formatted(limit));
+            }
+        }
+        environment.unread().forEach(variable -> unchecked.add("the variable " + variable));
+        return unchecked;
     }
 
     String setting(String name, String otherwise) {
-        String value = environment.getOrDefault("MYLOG_" + name, "").strip();
-        return value.isEmpty() ? otherwise : value;
+        return environment.setting(name, otherwise);
     }
 
     String name() {
-        return setting("NAME", pod);
+        return name;
     }
 
     List<String> peers() {
-        return List.of(setting("PEERS", name()).split("\\s*,\\s*"));
+        return peers;
     }
 
-    String host(String name) {
-        return setting("DOMAIN", "").isEmpty() ? name : name + "." + setting("DOMAIN", "");
+    String host(String node) {
+        return setting("DOMAIN", "").isEmpty() ? node : node + "." + setting("DOMAIN", "");
     }
 
     String acl() {
-        return fromConfigMaps.contains("MYLOG_ACL") ? setting("ACL", "") : "";
-    }
-
-    private void readEnvironment() {
-        for (JsonNode source : manifests.container().path("envFrom")) {
-            String prefix = source.path("prefix").asString("");
-            for (var entry : configMap(source.path("configMapRef")).properties()) {
-                environment.put(prefix + entry.getKey(), entry.getValue().asString());
-                fromConfigMaps.add(prefix + entry.getKey());
-            }
-        }
-        for (JsonNode variable : manifests.container().path("env")) {
-            String name = variable.path("name").asString();
-            JsonNode key = variable.at("/valueFrom/configMapKeyRef");
-            String value = expand(variable.path("value").asString(""));
-            fromConfigMaps.remove(name);
-            if (key.isObject()) {
-                JsonNode entry = configMap(key).path(key.path("key").asString());
-                require(entry.isString(), "the ConfigMap has no key " + key.path("key"));
-                value = entry.asString();
-                fromConfigMaps.add(name);
-            } else if (variable.has("valueFrom")) {
-                String field = variable.at("/valueFrom/fieldRef/fieldPath").asString("");
-                value =
-                        switch (field) {
-                            case "metadata.name" -> pod;
-                            case "metadata.namespace" -> NAMESPACE;
-                            default -> "<" + field + ">";
-                        };
-            }
-            environment.put(name, value);
-        }
-    }
-
-    // Kubernetes knows only the variables above this one, and leaves other references as they are.
-    private String expand(String value) {
-        return REFERENCE
-                .matcher(value)
-                .replaceAll(at ->
-                        Matcher.quoteReplacement(
-                                environment.getOrDefault(at.group(1), at.group())));
-    }
-
-    private JsonNode configMap(JsonNode reference) {
-        JsonNode found = manifests.find("ConfigMap", reference.path("name"));
-        require(found.isObject(), "there is no ConfigMap " + reference.path("name"));
-        return found.path("data");
+        return environment.isFromAConfigMap("ACL") ? setting("ACL", "") : "";
     }
 
     private JsonNode security(String field) {
@@ -143,12 +147,23 @@ final class Container {
         return own.isMissingNode() ? manifests.pod().path("securityContext").path(field) : own;
     }
 
-    // A claim template replaces a volume of its name.
-    private JsonNode volume(JsonNode mount) {
-        JsonNode name = mount.path("name");
-        JsonNode claimed =
-                last(manifests.spec().path("volumeClaimTemplates"), "/metadata/name", name);
-        return claimed.isObject() ? claimed : last(manifests.pod().path("volumes"), "/name", name);
+    private void mount(JsonNode mount) {
+        String at = folder("/" + mount.path("mountPath").asString());
+        require(
+                PROGRAM.stream().noneMatch(folder -> folder.startsWith(at)),
+                "the mount at %s hides its program; choose another mountPath".formatted(at));
+        JsonNode volume = manifests.volume(mount);
+        volume.findValues("secret").forEach(secret -> environment.data("Secret", secret));
+        volume.findValues("configMap").forEach(map -> environment.data("ConfigMap", map));
+        mounts.put(at, mount);
+    }
+
+    private boolean isWritable(JsonNode mount) {
+        JsonNode volume = manifests.volume(mount);
+        return !mount.path("readOnly").asBoolean(false)
+                && !volume.at("/persistentVolumeClaim/readOnly").asBoolean(false)
+                && Stream.of("secret", "configMap", "projected", "downwardAPI")
+                        .noneMatch(volume::has);
     }
 
     private static String folder(String path) {
@@ -165,12 +180,13 @@ final class Container {
         JsonNode mount = mounts.get(at);
         int mode = -1;
         if (mount != null) {
-            JsonNode volume = volume(mount);
+            JsonNode volume = manifests.volume(mount);
             String inside =
                     mount.path("subPath").asString("") + folder(file).substring(at.length());
             for (JsonNode secret : volume.findValues("secret")) {
-                JsonNode name = secret.path(secret.has("name") ? "name" : "secretName");
-                require(name.asString("").equals(SECRET), "there is no Secret " + name);
+                if (!Environment.name(secret).asString().equals(SECRET)) {
+                    continue;
+                }
                 int usual = volume.findPath("defaultMode").asInt(0644);
                 mode = !secret.has("items") && folder(pem).equals(folder(inside)) ? usual : mode;
                 for (JsonNode item : secret.path("items")) {
@@ -195,20 +211,19 @@ final class Container {
         if (mount == null || (folder(data).startsWith(DATA + "/") && !at.startsWith(DATA + "/"))) {
             return "";
         }
-        JsonNode volume = volume(mount);
-        require(!mount.path("readOnly").asBoolean(false), at + " is mounted read-only");
-        if (volume.has("emptyDir") || volume.has("ephemeral")) {
+        JsonNode volume = manifests.volume(mount);
+        require(
+                isWritable(mount),
+                at + " is mounted read-only; mount a claim there, without readOnly");
+        JsonNode size = manifests.claim(volume).at("/spec/resources/requests/storage");
+        if (size.isMissingNode()) {
             return "";
         }
-        JsonNode shared = volume.at("/persistentVolumeClaim/claimName");
-        JsonNode wish =
-                (shared.isString() ? manifests.find("PersistentVolumeClaim", shared) : volume)
-                        .path("spec");
         require(
-                wish.at("/accessModes/0").asString("").startsWith("ReadWriteOnce")
-                        && wish.at("/resources/requests").has("storage")
-                        && wish.path("storageClassName").asString("standard").equals("standard"),
-                at + " needs a claim with ReadWriteOnce, a size, and the default storage class");
+                isAtLeast(size.asString(), "1Mi"),
+                "its claim asks for %s bytes; write the size like 1Gi"
+                        .formatted(amount(size.asString()).toPlainString()));
+        JsonNode shared = volume.at("/persistentVolumeClaim/claimName");
         require(
                 security("fsGroup").isNumber(),
                 "AccessDeniedException: the new volume at %s belongs to root; set fsGroup"
@@ -217,8 +232,12 @@ final class Container {
     }
 
     private void require(boolean isSo, String otherwise) {
+        require(pod, isSo, otherwise);
+    }
+
+    static void require(String pod, boolean isSo, String otherwise) {
         if (!isSo) {
-            throw new Story("The node in " + pod + " does not start.", List.of(), otherwise + ".");
+            throw new Story("The node in " + pod + " cannot work.", List.of(), otherwise + ".");
         }
     }
 }

@@ -2,7 +2,6 @@ package proglog.course.node;
 
 import static java.util.Comparator.comparingInt;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
@@ -21,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 /// begins, or a probe kills a healthy node. For one thread only.
 final class KubernetesModel {
 
-    static final int MACHINES = 4;
     static final int PATIENCE = 1_800; // seconds
 
     final Manifests manifests;
@@ -34,6 +31,7 @@ final class KubernetesModel {
 
     private final boolean isStatefulSet;
     private final JsonNode spec;
+    private final Scheduler scheduler;
     private int now;
     private int created;
     private int acknowledged;
@@ -41,14 +39,16 @@ final class KubernetesModel {
     private KubernetesModel(Manifests manifests) {
         this.manifests = manifests;
         this.spec = manifests.spec();
+        this.scheduler = new Scheduler(manifests, pods);
         this.isStatefulSet = manifests.all("Deployment").isEmpty();
     }
 
     /// Applies the manifests, and returns when every node serves.
-    static KubernetesModel start() throws IOException {
-        var model = new KubernetesModel(Manifests.read());
-        Schema.require(model.manifests.replicas() > 0, "With replicas: 0 no node runs");
+    static KubernetesModel start(Manifests manifests) {
+        var model = new KubernetesModel(manifests);
         model.tell("kubectl apply -f k8s, in the namespace %s".formatted(Container.NAMESPACE));
+        model.play(1, () -> false);
+        model.require(model.whyPending().isEmpty(), "Not all pods start.", model.whyPending());
         model.settle();
         model.steps.clear();
         List<String> names = model.pods.stream().map(pod -> pod.name).toList();
@@ -117,6 +117,10 @@ final class KubernetesModel {
         require(budgets.size() < 2, "No pod with two budgets can be evicted.", "Keep one.");
         int needed = 0;
         for (JsonNode budget : budgets) {
+            require(
+                    budget.has("minAvailable") || budget.has("maxUnavailable"),
+                    "The drain never ends.",
+                    "A budget without minAvailable or maxUnavailable allows no eviction.");
             needed =
                     budget.has("minAvailable")
                             ? manifests.count(budget.path("minAvailable"))
@@ -143,7 +147,7 @@ final class KubernetesModel {
                     "Kubernetes calls %s ready%s"
                             .formatted(pod.name, pod.serves() ? "" : ", too early"));
         }
-        if (pod.stopping >= 0 && ++pod.stopping > ModelPod.DRAIN) {
+        if (pod.stopping >= 0 && ++pod.stopping > ModelPod.SHUTDOWN) {
             pods.remove(pod);
         }
     }
@@ -157,17 +161,15 @@ final class KubernetesModel {
             if (count(pod -> pod.ordinal == ordinal && (isStatefulSet || pod.stopping < 0)) == 0
                     && (!isOrdered
                             || count(pod -> pod.ordinal < ordinal && isAvailable(pod)) == i)) {
-                IntStream.rangeClosed(1, MACHINES)
-                        .boxed()
-                        .filter(isSchedulable)
-                        .min(
-                                comparingInt(at ->
-                                        manifests.spreadsPods()
-                                                ? count(pod -> pod.machine == at)
-                                                : 0))
-                        .ifPresent(machine -> create(ordinal, machine));
+                scheduler.choose(isSchedulable).ifPresent(machine -> create(ordinal, machine));
             }
         }
+        if (count(pod -> pod.version < version) > 0) {
+            rollOut();
+        }
+    }
+
+    private void rollOut() {
         JsonNode rolling = spec.at("/updateStrategy/rollingUpdate");
         int unavailable = manifests.replicas() - count(this::isAvailable);
         if (!spec.at("/updateStrategy/type").asString("").equals("OnDelete")
@@ -220,7 +222,7 @@ final class KubernetesModel {
         Set<String> voters = pod.disk.voters;
         int heard =
                 count(other ->
-                        other.isVoter() && other.disk.voters.equals(voters) && hears(pod, other));
+                        hears(pod, other) && other.isVoter() && other.disk.voters.equals(voters));
         pod.hasLeader = pod.runs() && 2 * heard > voters.size();
         pod.following += pod.hasLeader ? 1 : 0;
         if (pod.hasLeader && pod.following >= ModelPod.CATCH_UP) {
@@ -282,7 +284,7 @@ final class KubernetesModel {
             why = "no Service has the serviceName of a StatefulSet";
         } else if (!Manifests.isHeadless(service)) {
             why = "only a headless Service promises a name for each pod";
-        } else if (selector.isEmpty() || !manifests.podsHave(selector)) {
+        } else if (selector.isEmpty() || !Selectors.hasAll(manifests.labels(), selector)) {
             why = "the Service's selector matches no pod";
         } else if (!host.contains(".")
                 || List.of(
@@ -300,10 +302,37 @@ final class KubernetesModel {
         return why.isEmpty() ? "" : "DNS has no address for %s: %s.".formatted(host, why);
     }
 
+    /// Why a pod that is missing fits no machine; empty if none is missing, or if it fits.
+    String whyPending() {
+        List<String> why = scheduler.whyPending(isSchedulable);
+        return pods.size() >= manifests.replicas() || why.isEmpty()
+                ? ""
+                : "A pod stays Pending, because it fits no machine. " + String.join(" ", why);
+    }
+
+    /// What the manifests have that the model does not judge.
+    List<String> unchecked() {
+        List<String> unchecked = new ArrayList<>(manifests.unchecked());
+        unchecked.addAll(pods.getFirst().container.unchecked());
+        for (JsonNode service : manifests.all("Service")) {
+            if (!service.at("/metadata/name").equals(spec.path("serviceName"))) {
+                unchecked.add("where the %s leads".formatted(Manifests.title(service)));
+            }
+        }
+        return unchecked;
+    }
+
     private String diagnosis() {
+        if (!whyPending().isEmpty()) {
+            return whyPending();
+        }
         for (ModelPod pod : pods) {
             if (pod.serves() && pod.readyFor == 0) {
-                return "The readinessProbe fails: %s.".formatted(pod.fault("readinessProbe"));
+                String fault = pod.fault("readinessProbe");
+                return fault.isEmpty()
+                        ? "The probes take too long. Lower the delay, period or successThreshold of"
+                                + " the readinessProbe."
+                        : "The readinessProbe fails: %s.".formatted(fault);
             } else if (!pod.serves() && !pod.isFound) {
                 return dnsFault(pod);
             }

@@ -1,15 +1,18 @@
 package proglog.course.node;
 
-import static proglog.course.node.KubernetesModel.MACHINES;
 import static proglog.course.node.KubernetesModel.PATIENCE;
+import static proglog.course.node.Scheduler.MACHINES;
 
 import io.grpc.ChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.course.Client;
@@ -26,7 +29,7 @@ public final class ManifestChecks {
     /// `./learn run 10 k8s`: prints a rollout and a restart of all pods, and returns the exit code.
     static int show() {
         try {
-            var model = KubernetesModel.start();
+            var model = KubernetesModel.start(Manifests.read());
             rollOut(model);
             restartAll(model);
             model.steps.forEach(System.out::println);
@@ -55,14 +58,23 @@ public final class ManifestChecks {
     /// Stage 10h.
     public abstract static class Volume {
 
+        KubernetesModel start() throws IOException {
+            return KubernetesModel.start(Manifests.read());
+        }
+
+        @Test
+        void startsEveryNode(TestReporter reporter) throws IOException {
+            start().unchecked().forEach(what -> reporter.publishEntry("unjudged", what));
+        }
+
         @Test
         void keepsTheLogWhenAllPodsAreDeleted() throws IOException {
-            restartAll(KubernetesModel.start());
+            restartAll(start());
         }
 
         @Test
         void keepsTheLogWhenTheStatefulSetIsScaledDownOrDeleted() throws IOException {
-            var model = KubernetesModel.start();
+            var model = start();
             JsonNode policy = model.manifests.spec().path("persistentVolumeClaimRetentionPolicy");
             if (policy.valueStream().anyMatch(when -> when.asString().equals("Delete"))) {
                 model.tell(
@@ -75,7 +87,7 @@ public final class ManifestChecks {
 
         @Test
         void takesTheAclFromAConfigMap() throws IOException {
-            var model = KubernetesModel.start();
+            var model = start();
             List<String> acl = model.pods.getFirst().container.acl().lines().toList();
             for (String action : List.of("produce", "consume")) {
                 model.require(
@@ -92,7 +104,7 @@ public final class ManifestChecks {
 
         @Test
         void healsWhenAnyOneVolumeIsLost() throws IOException {
-            var model = KubernetesModel.start();
+            var model = start();
             model.require(
                     model.pods.size() >= 3, "One lost disk ends the log.", "Run three replicas.");
             for (ModelPod pod : List.copyOf(model.pods)) {
@@ -109,7 +121,7 @@ public final class ManifestChecks {
 
         @Test
         void callsAPodReadyOnlyWhenItHasCaughtUp() throws IOException {
-            var model = KubernetesModel.start();
+            var model = start();
             model.rule =
                     () ->
                             model.require(
@@ -122,7 +134,7 @@ public final class ManifestChecks {
 
         @Test
         void killsNoNodeThatWaitsForAMajority() throws IOException {
-            var model = KubernetesModel.start();
+            var model = start();
             ModelPod last = model.pods.getFirst();
             model.tell(
                     "all pods but %s are lost, and no machine has room for an hour"
@@ -140,7 +152,7 @@ public final class ManifestChecks {
 
         @Test
         void restartsANodeWhoseRaftHasStopped() throws IOException {
-            var model = KubernetesModel.start();
+            var model = start();
             model.play(PATIENCE, () -> false); // past any initial delay
             ModelPod pod = model.pods.getFirst();
             model.tell(
@@ -165,8 +177,8 @@ public final class ManifestChecks {
         /// The credentials of the client `root`.
         protected abstract ChannelCredentials credentials(Path certs) throws IOException;
 
-        private static KubernetesModel startKeepingAMajority(String advice) throws IOException {
-            var model = KubernetesModel.start();
+        private KubernetesModel startKeepingAMajority(String advice) throws IOException {
+            var model = start();
             model.rule =
                     () ->
                             model.require(
@@ -178,11 +190,18 @@ public final class ManifestChecks {
         void keepsAMajorityWhenAMachineFails() throws IOException {
             var model = startKeepingAMajority("Which rule spreads these pods over the machines?");
             List<Integer> machines = model.pods.stream().map(pod -> pod.machine).toList();
+            int fullest =
+                    Collections.max(
+                            machines,
+                            Comparator.comparingInt(one -> Collections.frequency(machines, one)));
             model.tell(
-                    "the pods are on the machines %s, and machine 1 loses power"
-                            .formatted(machines));
-            model.pods.removeIf(pod -> pod.machine == 1);
-            model.isSchedulable = machine -> machine != 1;
+                    "the pods are on the machines %s, and machine %s loses power"
+                            .formatted(machines, fullest));
+            model.pods.removeIf(pod -> pod.machine == fullest);
+            model.isSchedulable = machine -> machine != fullest;
+            model.play(300, () -> false);
+            model.tell("machine %s is back".formatted(fullest));
+            model.isSchedulable = _ -> true;
             model.settle();
         }
 
@@ -196,16 +215,22 @@ public final class ManifestChecks {
                 model.tell("kubectl drain: machine %s".formatted(drained));
                 model.isSchedulable = machine -> machine != drained;
                 for (int second = 0; model.count(pod -> pod.machine == drained) > 0; second++) {
-                    model.require(
-                            second < PATIENCE,
-                            "The drain never ends.",
-                            "Does the budget allow one eviction?");
+                    if (second == PATIENCE) {
+                        String pending = model.whyPending();
+                        model.require(
+                                false,
+                                "The drain never ends.",
+                                pending.isEmpty()
+                                        ? "Does the budget allow one eviction?"
+                                        : pending);
+                    }
                     model.pods.stream()
                             .filter(pod -> pod.machine == drained && pod.stopping < 0)
                             .forEach(model::evict);
                     model.play(1, () -> false);
                 }
             }
+            model.isSchedulable = _ -> true;
             model.settle();
         }
 
@@ -215,9 +240,9 @@ public final class ManifestChecks {
         }
 
         @Test
-        void letsANodeDrain() throws IOException {
-            var model = KubernetesModel.start();
-            int grace = model.manifests.pod().path("terminationGracePeriodSeconds").asInt(30);
+        void letsANodeShutDown() throws IOException {
+            var model = start();
+            long grace = model.manifests.gracePeriod();
             String hook = model.manifests.container().at("/lifecycle/preStop").toString();
             int sleep =
                     Integer.parseInt("0" + hook.replaceFirst(".*sleep\\D*(\\d{1,6}).*|.*", "$1"));
@@ -227,9 +252,9 @@ public final class ManifestChecks {
                             .formatted(sleep));
             model.tell("SIGKILL after %s s".formatted(grace));
             model.require(
-                    grace - sleep >= ModelPod.DRAIN,
-                    "The node is killed while it drains, and its clients' calls fail.",
-                    "The grace period must leave it %s s.".formatted(ModelPod.DRAIN));
+                    grace - sleep >= ModelPod.SHUTDOWN,
+                    "The node is killed while it shuts down, and its clients' calls fail.",
+                    "The grace period must leave it %s s.".formatted(ModelPod.SHUTDOWN));
         }
 
         @Test
@@ -237,7 +262,7 @@ public final class ManifestChecks {
         @Timeout(value = 25, unit = TimeUnit.MINUTES)
         void losesNothingInARolloutOnARealCluster(@TempDir Path scratch) throws Exception {
             String context = RealCluster.requireContext();
-            Manifests manifests = KubernetesModel.start().manifests;
+            Manifests manifests = start().manifests;
             try (var cluster = new RealCluster(context, manifests, scratch)) {
                 cluster.install(this);
                 cluster.rollOutUnderLoad(this::client);

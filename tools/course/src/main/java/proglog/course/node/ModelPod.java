@@ -1,9 +1,9 @@
 package proglog.course.node;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /// A pod of the [KubernetesModel]: the state of its node, and what the kubelet's probes make of it.
@@ -12,11 +12,11 @@ final class ModelPod {
 
     static final int START = 15;
     static final int CATCH_UP = 60;
-    static final int DRAIN = 25;
+    static final int SHUTDOWN = 25;
 
     /// A volume. The volumes of one log share one set of voters; an empty volume has no voters.
     static final class Disk {
-        Set<String> voters = new TreeSet<>();
+        Set<String> voters = new HashSet<>();
     }
 
     final String name;
@@ -36,6 +36,7 @@ final class ModelPod {
 
     private final JsonNode spec;
     private final Map<String, Integer> failures = new HashMap<>(); // in a row, by probe
+    private int successes; // of the readiness probe, in a row
     private boolean hasStarted;
     private boolean passesReadiness;
 
@@ -79,15 +80,17 @@ final class ModelPod {
             hasStarted = true;
         }
         if (hasStarted && isDue("readinessProbe")) {
+            successes = passes("readinessProbe") ? successes + 1 : 0;
             passesReadiness =
-                    passes("readinessProbe") || (passesReadiness && !hasGivenUp("readinessProbe"));
+                    successes >= number("readinessProbe", "successThreshold", 1)
+                            || (passesReadiness && !hasGivenUp("readinessProbe"));
         }
         readyFor = passesReadiness && stopping < 0 ? readyFor + 1 : 0;
         return stopping < 0 && hasGivenUp(killer) ? killer : "";
     }
 
     void restart() {
-        age = following = 0;
+        age = following = successes = 0;
         hasStarted = passesReadiness = hasFailed = false;
         failures.clear();
     }
@@ -126,6 +129,8 @@ final class ModelPod {
             return "";
         } else if (!http.isObject() && !spec.path(probe).has("tcpSocket")) {
             return "the image has no shell, and gRPC wants a certificate; use httpGet";
+        } else if (port == 0) {
+            return "the container has no port with the name " + target;
         } else if (age < START) {
             return "the node needs %s s to start".formatted(START);
         } else if (!http.isObject()) {

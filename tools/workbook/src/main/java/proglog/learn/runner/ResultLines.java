@@ -3,6 +3,7 @@ package proglog.learn.runner;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -59,9 +60,11 @@ final class ResultLines implements TestExecutionListener {
 
     @Override
     public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
-        String score = entry.getKeyValuePairs().get("score");
-        if (score != null) {
-            write("SCORE", test, "\t" + flat(score));
+        for (String key : List.of("score", "unjudged")) {
+            String text = entry.getKeyValuePairs().get(key);
+            if (text != null) {
+                write(key.toUpperCase(Locale.ROOT), test, "\t" + flat(text));
+            }
         }
     }
 
