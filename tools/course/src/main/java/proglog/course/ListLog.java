@@ -13,12 +13,22 @@ import java.util.Optional;
 /// outlive `close`, as those of a file do. For many threads.
 public final class ListLog implements Log {
 
+    /// An offset beyond 32 bits, at which a check lets a long log begin.
+    public static final long FAR = 5_000_000_000L;
+
     private final List<byte[]> records = new ArrayList<>();
+    private long first; // the offset of the first of `records`
     private boolean isFull;
     private boolean wasClosed;
 
     public ListLog(String... texts) {
         List.of(texts).forEach(text -> records.add(text.getBytes(UTF_8)));
+    }
+
+    /// Moves the records so that the first has this offset. Each record before it reads "old".
+    public synchronized ListLog from(long offset) {
+        first = offset;
+        return this;
     }
 
     @Override
@@ -32,22 +42,26 @@ public final class ListLog implements Log {
         if (isFull) {
             throw new IOException("No space left on device");
         }
-        long first = end();
+        long offset = end();
         values.forEach(value -> records.add(value.clone()));
         notifyAll();
-        return first;
+        return offset;
     }
 
     @Override
     public synchronized Optional<byte[]> read(long offset) {
-        return offset < 0 || offset >= end()
-                ? Optional.empty()
-                : Optional.of(records.get((int) offset).clone());
+        if (offset < 0 || offset >= end()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                offset < first
+                        ? "old".getBytes(UTF_8)
+                        : records.get((int) (offset - first)).clone());
     }
 
     @Override
     public synchronized long end() {
-        return records.size();
+        return first + records.size();
     }
 
     @Override

@@ -272,6 +272,12 @@ final class DiskChannel extends FileChannel {
     }
 
     private <T> T access(Access<T> access) throws IOException {
+        T result = exclusively(access);
+        disk.faults().afterACall();
+        return result;
+    }
+
+    private <T> T exclusively(Access<T> access) throws IOException {
         if (!isOpen()) {
             throw new ClosedChannelException();
         }

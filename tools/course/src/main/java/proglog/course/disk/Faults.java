@@ -17,6 +17,7 @@ public final class Faults {
     private boolean transfersParts;
     private boolean deniesFolders;
     private int held;
+    private volatile Runnable preemption = () -> {};
 
     Faults(Object lock) {
         this.lock = lock;
@@ -56,6 +57,18 @@ public final class Faults {
     public void denyFolders() {
         synchronized (lock) {
             deniesFolders = true;
+        }
+    }
+
+    /// From now on, a thread runs `others` after each call of a channel, as if it had lost its
+    /// processor there. It does not hold the disk's lock meanwhile.
+    public void preempt(Runnable others) {
+        preemption = others;
+    }
+
+    void afterACall() {
+        if (!Thread.holdsLock(lock)) { // or else the call is a part of another one
+            preemption.run();
         }
     }
 

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +64,12 @@ final class Curl implements AutoCloseable {
     }
 
     Answer call(String method, String path, String body) throws InterruptedException {
+        return call(method, path, body, Optional.empty());
+    }
+
+    /// The same, with the check's own `advice` for a request that gets no response.
+    Answer call(String method, String path, String body, Optional<String> advice)
+            throws InterruptedException {
         steps.add("%s %s %s".formatted(method, path, shortened(body)).strip());
         URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
         HttpRequest request =
@@ -81,16 +88,17 @@ final class Curl implements AutoCloseable {
                                     shortened(response.body())));
             return new Answer(response);
         } catch (ExecutionException | TimeoutException _) {
-            throw unanswered();
+            throw unanswered(advice);
         }
     }
 
-    private Story unanswered() {
+    private Story unanswered(Optional<String> advice) {
         if (thrown.isEmpty()) {
             return story(
                     "The last request got no complete response.",
-                    "Send the headers with the body's length in bytes, write the body, and close"
-                            + " the exchange.");
+                    advice.orElse(
+                            "Send the headers with the body's length in bytes, write the body, and"
+                                    + " close the exchange."));
         }
         if (thrown.getLast() instanceof UnsupportedOperationException notWritten) {
             throw notWritten;
@@ -99,8 +107,9 @@ final class Curl implements AutoCloseable {
         Story story =
                 story(
                         "The last request got no response: the server closed the connection.",
-                        "Catch the exception, and respond with 400 for the client's mistake or 500"
-                                + " for the log's.");
+                        advice.orElse(
+                                "Catch the exception, and respond with 400 for the client's mistake"
+                                        + " or 500 for the log's."));
         story.initCause(thrown.getLast());
         return story;
     }

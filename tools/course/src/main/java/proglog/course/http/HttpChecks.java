@@ -6,10 +6,15 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
 import proglog.course.SourceOrder;
+import proglog.course.Story;
 
 /// Stage 1c: a handler serves a log over HTTP.
 @TestMethodOrder(SourceOrder.class)
@@ -135,6 +140,44 @@ public abstract class HttpChecks {
                             "Other clients append, too. Respond with the long that append returned,"
                                     + " not with end().");
             curl.call("GET", "/records/5000000000", "").expect(record, "An offset is a long.");
+        }
+    }
+
+    @Test
+    void keepsTwoRequestsApart() throws Exception {
+        String advice =
+                "Another request arrived during this append. Threads share the handler's fields, so"
+                        + " keep a request's state in local variables.";
+        SlowLog log = new SlowLog();
+        HttpHandler handler = handler(log);
+        try (Curl one = Curl.serve(handler);
+                Curl other = Curl.serve(handler);
+                Actor<Curl.Answer> first =
+                        Actor.start(() -> one.call("POST", "/", HELLO, Optional.of(advice)))) {
+            log.entered.completeOnTimeout(true, 5, TimeUnit.SECONDS).join();
+            Curl.Answer second = other.call("POST", "/", HELLO, Optional.of(advice));
+            log.resumed.complete(true);
+            first.task().get().expect("{\"offset\":0}", advice);
+            second.expect("{\"offset\":1}", advice);
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof Story story ? story : new AssertionError(failure);
+        }
+    }
+
+    /// Its first append lasts until it is resumed, or a second if the handler has a lock.
+    private static final class SlowLog extends FailingLog {
+
+        final CompletableFuture<Boolean> entered = new CompletableFuture<>();
+        final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+        private final AtomicLong next = new AtomicLong();
+
+        @Override
+        public long append(List<byte[]> values) {
+            long offset = next.getAndIncrement();
+            if (entered.complete(true)) {
+                resumed.completeOnTimeout(true, 1, TimeUnit.SECONDS).join();
+            }
+            return offset;
         }
     }
 

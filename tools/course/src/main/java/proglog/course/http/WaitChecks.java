@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,8 @@ import proglog.course.Story;
 public abstract class WaitChecks {
 
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration MONTH = Duration.ofDays(30); // no int holds its milliseconds
+    private static final int MANY = 400; // more than a byte holds
     private static final String POLLS =
             "Do not poll: wait on the lock for all the time that is left, and let append wake the"
                     + " reader.";
@@ -68,7 +71,14 @@ public abstract class WaitChecks {
     @Test
     void wakesEveryReader() throws Exception {
         Log log = newLog();
-        List<Actor<Boolean>> readers = List.of(waiting(log, 0), waiting(log, 0), waiting(log, 0));
+        start(() -> log.append(Collections.nCopies(MANY, new byte[1]))).result(steps);
+        steps.add("a writer appended %s records".formatted(MANY));
+        List<Actor<Boolean>> readers = new ArrayList<>(List.of(waiting(log, MANY, MONTH)));
+        while (readers.size() < MANY) {
+            readers.add(waiting(log, MANY));
+            steps.removeLast();
+        }
+        steps.add("%s more readers began to wait for that record".formatted(MANY - 1));
 
         append(log);
 
@@ -246,7 +256,10 @@ public abstract class WaitChecks {
     }
 
     private Actor<Boolean> await(Log log, long offset, Duration timeout) {
-        String time = timeout.equals(HOUR) ? "1 hour" : timeout.toNanos() / 1e6 + " ms";
+        String time =
+                timeout.equals(HOUR)
+                        ? "1 hour"
+                        : timeout.equals(MONTH) ? "30 days" : timeout.toNanos() / 1e6 + " ms";
         steps.add("a reader called await(%s, %s)".formatted(offset, time));
         return start(() -> awaitInFull(log, offset, timeout));
     }
@@ -261,14 +274,18 @@ public abstract class WaitChecks {
                     "await returned false after %s ms, before its time was up."
                             .formatted(nanos / 1e6),
                     steps,
-                    LOOP + " Count in nanoseconds: toMillis rounds down.");
+                    LOOP + " Count in nanoseconds: toMillis rounds down. Keep times in longs.");
         }
         return isThere;
     }
 
     /// A reader that has begun to wait for `offset`.
     private Actor<Boolean> waiting(Log log, long offset) throws Exception {
-        Actor<Boolean> reader = await(log, offset, HOUR);
+        return waiting(log, offset, HOUR);
+    }
+
+    private Actor<Boolean> waiting(Log log, long offset, Duration timeout) throws Exception {
+        Actor<Boolean> reader = await(log, offset, timeout);
         if (!reader.settles(Duration.ofSeconds(3))) {
             throw new Story("The reader keeps a processor busy while it waits.", steps, POLLS);
         }
@@ -277,7 +294,8 @@ public abstract class WaitChecks {
             throw new Story(
                     "The reader did not wait, although its record was not there.",
                     steps,
-                    "The record at an offset is there when that offset is less than end().");
+                    "The record at an offset is there when that offset is less than end(). Keep"
+                            + " offsets and times in longs.");
         }
         return reader;
     }

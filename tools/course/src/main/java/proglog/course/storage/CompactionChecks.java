@@ -18,7 +18,8 @@ import proglog.course.disk.PowerCut.Names;
 public abstract class CompactionChecks extends StorageChecks {
 
     private static final int SEGMENT_BYTES = 64;
-    private static final long ALL_TOMBSTONES = 99; // a horizon beyond the end of the short logs
+    private static final long ALL_TOMBSTONES = 1L << 32; // a horizon that is 0 as an int
+    private static final int MANY = 400; // more than a byte holds, or than Java keeps boxed
 
     private static final String RECORDS =
             "Does each record keep its offset, and does a read skip gaps? Does compaction keep the"
@@ -85,6 +86,28 @@ public abstract class CompactionChecks extends StorageChecks {
             log.compact(20L * round);
             log = round % 3 == 0 ? restart(log) : log;
         }
+    }
+
+    @Test
+    void keepsManyKeys() {
+        KeyedRun log = create(RECORDS + " Compare boxed numbers and keys with equals.");
+        log.append("Aa=1", "BB=2"); // these keys have the same hash code
+        for (int i = 0; i < MANY; i++) {
+            log.append("key" + i + "=" + i);
+        }
+        log.append("key200=again", "key280", "key290", "last=1");
+        log.compact(log.appended().size() - 2);
+        restart(log).compact(Long.MAX_VALUE);
+    }
+
+    @Test
+    void goesThroughManyGenerations() {
+        KeyedRun log = create(SWITCH);
+        for (int i = 0; i < MANY; i++) {
+            log.append("ann=" + i);
+            log.compactUnread(0);
+        }
+        restart(log).compact(0);
     }
 
     @Test

@@ -1,7 +1,9 @@
 package proglog.course.storage;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import proglog.course.disk.Faults;
 
@@ -9,15 +11,25 @@ import proglog.course.disk.Faults;
 final class Crowd {
 
     private static final int THREADS = 4;
-    private static final int ROUNDS = 40;
+    private static final int ROUNDS = 30;
+    private static final int MOST_RIVALS = 16;
 
     private Crowd() {}
 
-    /// Lets threads append and read as fast as they can. Then verifies the log, and opens it again.
+    /// Lets threads overtake each other at each call of the disk, and then append and read as fast
+    /// as they can. Then verifies the log, and opens it again.
     static void appendAndRead(Subject subject, String advice) {
         try (Run run = subject.onNewDisk(advice)) {
             run.open();
             run.append("first");
+            overtake(run, "append", _ -> run.append(StorageChecks.value(1, 300), "a second value"));
+            overtake(
+                    run,
+                    "next append",
+                    pause -> run.append(values -> pausing(values, pause), "a third value"));
+            overtake(run, "read", _ -> run.verify(1));
+            run.verify();
+            subject.verify(run.now().killed(), advice);
             IntStream.range(0, THREADS)
                     .mapToObj(thread -> Caller.start(() -> appendAndRead(run, "thread " + thread)))
                     .toList()
@@ -26,6 +38,48 @@ final class Crowd {
             subject.verify(run.now().killed(), advice);
             run.stop();
         }
+    }
+
+    /// Makes a call. After each of its calls of the disk, a rival reads and appends as far as it
+    /// can.
+    private static void overtake(Run run, String name, Consumer<Runnable> call) {
+        Thread slow = Thread.currentThread();
+        List<Caller<Boolean>> rivals = new ArrayList<>();
+        run.history().say("The %s is paused at each step, and other threads run.".formatted(name));
+        Runnable pause =
+                () -> {
+                    if (Thread.currentThread().equals(slow) && rivals.size() < MOST_RIVALS) {
+                        String value = "rival " + rivals.size() + " of the " + name;
+                        rivals.add(
+                                Caller.start(() -> {
+                                    run.verify(0);
+                                    run.append(value);
+                                    return true;
+                                }));
+                        rivals.getLast().awaitBlocked();
+                    }
+                };
+        run.disk().faults().preempt(pause);
+        call.accept(pause);
+        run.disk().faults().preempt(() -> {});
+        rivals.forEach(Caller::result);
+    }
+
+    /// Pauses the thread that asks for the number of values, as it does to write and to publish
+    /// them.
+    private static List<byte[]> pausing(List<byte[]> values, Runnable pause) {
+        return new AbstractList<>() {
+            @Override
+            public byte[] get(int index) {
+                return values.get(index);
+            }
+
+            @Override
+            public int size() {
+                pause.run();
+                return values.size();
+            }
+        };
     }
 
     private static boolean appendAndRead(Run run, String name) {

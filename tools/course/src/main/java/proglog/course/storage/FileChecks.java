@@ -78,6 +78,11 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
+    void holdsManyRecords() {
+        holdManyRecords(16 << 20);
+    }
+
+    @Test
     void closesItsFiles() {
         try (Run run = subject().onNewDisk("Does close close every channel and stream?")) {
             run.open();

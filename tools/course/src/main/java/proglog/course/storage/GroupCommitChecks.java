@@ -39,6 +39,20 @@ public abstract class GroupCommitChecks extends StorageChecks {
     }
 
     @Test
+    void takesAnyNumberOfWaitingAppends() {
+        try (Run run =
+                subject()
+                        .onNewDisk(
+                                "Any number of threads may wait for a sync. Is the queue or the"
+                                        + " group bounded?")) {
+            run.open();
+            run.append("first");
+            Crowd.syncsFor(run, 300);
+            run.verify();
+        }
+    }
+
+    @Test
     void survivesACrashInAGroup() {
         crashInAGroup(subject(), FRUIT.subList(0, 3));
     }

@@ -73,6 +73,11 @@ public abstract class IndexChecks extends StorageChecks {
     }
 
     @Test
+    void indexesManyRecords() {
+        holdManyRecords(16 << 20);
+    }
+
+    @Test
     void appendsAtTheEndAfterARead() {
         String advice = "Does a read move the position of the channel at which append writes?";
         try (Run run = subject().onNewDisk(advice)) {

@@ -54,11 +54,15 @@ record KeyedRun(Run run, KeyedLog log, List<KeyedRecord> appended) {
                 .isPresent();
     }
 
-    /// Compacts the log, which must then have no obsolete records or files.
-    void compact(long horizon) {
+    void compactUnread(long horizon) {
         if (!tryCompact(horizon)) {
             throw run.story("Compaction fails on a disk that works.");
         }
+    }
+
+    /// Compacts the log, which must then have no obsolete records or files.
+    void compact(long horizon) {
+        compactUnread(horizon);
         Map<String, KeyedRecord> latest = latest(appended);
         long allowed = SPARE_BYTES;
         for (KeyedRecord record : verify(horizon)) {
@@ -104,12 +108,13 @@ record KeyedRun(Run run, KeyedLog log, List<KeyedRecord> appended) {
     // Backwards, so that the record that follows a gap is known when the gap is read.
     private List<KeyedRecord> readAll() {
         List<KeyedRecord> found = new ArrayList<>();
-        for (int offset = appended.size(); offset >= 0; offset--) {
+        // The first offset is far beyond the end, and is 0 as an int.
+        for (long offset = 1L << 32; offset >= 0; offset = Math.min(offset - 1, appended.size())) {
             long from = offset;
             String name = "readFrom(" + from + ")";
             Optional<KeyedRecord> read = run.succeed(name, () -> log.readFrom(from));
-            if (offset < appended.size() && read.equals(Optional.of(appended.get(offset)))) {
-                found.addFirst(appended.get(offset));
+            if (offset < appended.size() && read.equals(Optional.of(appended.get((int) offset)))) {
+                found.addFirst(read.orElseThrow());
             } else if (!read.equals(found.stream().findFirst())) {
                 run.history()
                         .say(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import proglog.course.Log;
 import proglog.course.Story;
@@ -111,16 +112,21 @@ final class Run implements AutoCloseable {
 
     /// Opens the log, and reads all of it.
     void open() {
-        try {
-            openOrRefuse();
-        } catch (Refusal e) {
-            throw story("The log does not open.", e);
-        }
+        openUnread();
         List<String> values = verify();
         synchronized (disk) {
             history.settle(values);
             String last = values.isEmpty() ? "" : ", up to " + quoted(values.getLast());
             tell("open", "returns a log of " + records(values.size()) + last);
+        }
+    }
+
+    /// Opens the log, and reads nothing.
+    void openUnread() {
+        try {
+            openOrRefuse();
+        } catch (Refusal e) {
+            throw story("The log does not open.", e);
         }
     }
 
@@ -139,8 +145,13 @@ final class Run implements AutoCloseable {
     }
 
     void append(String... values) {
+        append(UnaryOperator.identity(), values);
+    }
+
+    /// The same, but the log gets this view of the values.
+    void append(UnaryOperator<List<byte[]>> view, String... values) {
         try {
-            appendOrRefuse(List.of(values));
+            appendOrRefuse(List.of(values), view);
         } catch (Refusal e) {
             throw story("An append fails on a disk that works.", e);
         }
@@ -149,14 +160,15 @@ final class Run implements AutoCloseable {
     /// Returns false if the log refuses with an `IOException`.
     boolean tryAppend(String... values) {
         try {
-            appendOrRefuse(List.of(values));
+            appendOrRefuse(List.of(values), UnaryOperator.identity());
             return true;
         } catch (Refusal _) {
             return false;
         }
     }
 
-    private void appendOrRefuse(List<String> values) throws Refusal {
+    private void appendOrRefuse(List<String> values, UnaryOperator<List<byte[]>> view)
+            throws Refusal {
         String name =
                 values.stream()
                         .limit(3)
@@ -165,7 +177,7 @@ final class Run implements AutoCloseable {
         List<byte[]> bytes = values.stream().map(value -> value.getBytes(ISO_8859_1)).toList();
         long least = history.end();
         history.begin(values);
-        long first = call(name, () -> log().append(bytes));
+        long first = call(name, () -> log().append(view.apply(bytes)));
         synchronized (disk) {
             boolean isFree = first >= least && history.promised(first).isEmpty();
             history.acknowledge(first, values);
@@ -201,6 +213,13 @@ final class Run implements AutoCloseable {
             throw story("The log's end is not the offset after its last record.");
         }
         return values;
+    }
+
+    /// Reads a few records from all parts of a long log, from its last one backwards.
+    void verifySome() {
+        for (long offset = history.end() - 1; offset >= 0; offset -= 4_999) {
+            verify(offset);
+        }
     }
 
     /// Reads a record that the log has promised.

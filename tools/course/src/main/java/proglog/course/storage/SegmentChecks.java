@@ -55,6 +55,11 @@ public abstract class SegmentChecks extends StorageChecks {
     }
 
     @Test
+    void holdsManySegments() {
+        holdManyRecords(TINY_SEGMENT_BYTES);
+    }
+
+    @Test
     void takesMoreThanASegmentHolds() {
         String advice = "A segment may grow beyond segmentBytes by one append, however large.";
         try (Run run = subject(TINY_SEGMENT_BYTES).onNewDisk(advice)) {
@@ -122,7 +127,9 @@ public abstract class SegmentChecks extends StorageChecks {
     @Test
     void readsWhileSegmentsBegin() {
         Crowd.appendAndRead(
-                subject(TINY_SEGMENT_BYTES), "Is the list of segments safe for many threads?");
+                subject(TINY_SEGMENT_BYTES),
+                "Is the list of segments safe for many threads? Does one lock cover the roll, the"
+                        + " write and the choice of offsets?");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import proglog.course.Log;
@@ -65,6 +66,30 @@ public abstract class StorageChecks {
             run.verify();
             run.stop();
             run.open();
+        }
+    }
+
+    /// Appends over 100,000 short records in 300 batches, and reads some before and after a
+    /// restart.
+    final void holdManyRecords(int segmentBytes) {
+        String advice =
+                "A log may have any number of records and of files, and a batch any number of"
+                        + " values. Is a count, an index or a file's name too short, or are boxed"
+                        + " numbers compared with ==?";
+        int batch = 350;
+        try (Run run = subject(segmentBytes).onNewDisk(advice)) {
+            run.open();
+            for (int i = 0; i < 300; i++) {
+                run.append(
+                        IntStream.range(i * batch, (i + 1) * batch)
+                                .mapToObj(String::valueOf)
+                                .toArray(String[]::new));
+            }
+            run.verifySome();
+            run.stop();
+            run.openUnread();
+            run.append("last");
+            run.verifySome();
         }
     }
 
