@@ -11,6 +11,7 @@ import static proglog.v1.LogGrpc.getProduceMethod;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.ProducerSequence;
@@ -98,6 +99,22 @@ public abstract class CallChecks extends ServiceChecks {
                             GetOffsetsResponse.newBuilder().setNext(3).build(),
                             "first is 0, and next is the end of the log.")
                     .expectOk();
+        }
+    }
+
+    @Test
+    void servesALongLog() throws Exception {
+        String advice = "An offset has 64 bits, and a count 32. Cast neither.";
+        String[] values = Collections.nCopies(70_000, "a").toArray(String[]::new);
+        try (Scene scene = start()) {
+            long first = scene.lengthen();
+            scene.call(getProduceMethod(), produceValues(values))
+                    .expect(produced(first, values.length), advice);
+            scene.call(getConsumeMethod(), consume(first)).expect(consumed(first, "a"), advice);
+            scene.call(getGetOffsetsMethod(), GetOffsetsRequest.getDefaultInstance())
+                    .expect(
+                            GetOffsetsResponse.newBuilder().setNext(first + values.length).build(),
+                            advice);
         }
     }
 

@@ -28,6 +28,12 @@ public abstract class FlowChecks {
     /// More than the threads that a service may share among its streams.
     private static final int CONSUMERS = 5;
 
+    /// A service may look at a call several times before it waits.
+    private static final int LOOKS = 3;
+
+    private static final String LOST =
+            "That is a lost wake-up. Look at the call and begin to wait under the lock that the"
+                    + " handlers take.";
     private static final String WAKE =
             "Let the on-ready handler wake the sender. gRPC runs it only after consumeStream has"
                     + " returned.";
@@ -105,9 +111,15 @@ public abstract class FlowChecks {
                         + " lock.";
         try (Scene scene = Scene.start(this::service)) {
             SlowConsumer.fill(scene);
-            SlowConsumer.stall(scene, 0);
+            for (int i = 0; i < Scene.MANY; i++) {
+                scene.step("the number of consumers that have stopped reading is " + i);
+                scene.open(getConsumeStreamMethod())
+                        .askFor(1)
+                        .send(consume(0))
+                        .finish()
+                        .next(advice);
+            }
             SlowConsumer.settle(scene);
-
             scene.step("other clients called");
             scene.call(getProduceMethod(), produceRecord("new"))
                     .expect(produced(RECORDS, 1), advice);
@@ -215,9 +227,58 @@ public abstract class FlowChecks {
         }
     }
 
+    @Test
+    void missesNoConsumerThatGoesOnAsItBeginsToWait() throws Exception {
+        for (int look = 1; look <= LOOKS; look++) {
+            try (Scene scene = Scene.start(this::service)) {
+                long first = scene.lengthen();
+                scene.fill("a", "b", "c");
+                var consumer = scene.open(getConsumeStreamMethod()).send(consume(first)).finish();
+                consumer.askFor(1).expect(consumed(first, "a"), "An offset is a long. " + WAKE);
+                preempt(scene, look, consumer, () -> consumer.askFor(1));
+                consumer.expect(consumed(first + 1, "b"), WAKE);
+                scene.step(
+                        "the service saw that the call was not ready; just then the consumer went"
+                                + " on, and the on-ready handler ran");
+                consumer.expect(consumed(first + 2, "c"), LOST);
+            }
+        }
+    }
+
+    @Test
+    void missesNoConsumerThatLeavesAsItBeginsToWait() throws Exception {
+        for (int look = 1; look <= LOOKS; look++) {
+            try (Scene scene = Scene.start(this::service)) {
+                scene.fill("a", "b", "c");
+                for (int i = 0; i < CONSUMERS; i++) {
+                    var consumer = SlowConsumer.stall(scene, 0);
+                    preempt(scene, look, consumer, consumer::cancel);
+                    scene.step(
+                            "the service saw that the call was open; just then the consumer left,"
+                                    + " and the on-cancel handler ran");
+                }
+                requireEnded(scene, LOST);
+            }
+        }
+    }
+
+    /// Lets the newest consumer take one response. `event` comes at the given look of the service
+    /// after that, or when the service waits if it looks less often.
+    private static void preempt(Scene scene, int look, Call<?, ?> consumer, Runnable event) {
+        SlowConsumer.awaitSleep(scene);
+        scene.watch.latest.plan(look, event);
+        scene.within(Scene.LIMIT, consumer.askFor(1)::hasEvent);
+        SlowConsumer.awaitSleep(scene);
+        scene.watch.latest.finish();
+    }
+
     private static void cancel(Scene scene, List<Call<?, ?>> consumers, String advice) {
         consumers.forEach(Call::cancel);
         scene.step("all %s consumers cancelled their calls".formatted(CONSUMERS));
+        requireEnded(scene, advice);
+    }
+
+    private static void requireEnded(Scene scene, String advice) {
 
         if (!scene.within(Scene.LIMIT, () -> threadsInService(scene) < CONSUMERS)) {
             scene.step("seconds later, their threads are still there");

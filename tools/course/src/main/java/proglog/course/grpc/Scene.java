@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import proglog.Deadline;
+import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Steps;
 import proglog.course.Story;
@@ -27,6 +28,9 @@ import proglog.course.Story;
 final class Scene extends Steps implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofSeconds(5);
+
+    /// More streams than a pool of threads serves, even one that grows with the processors.
+    static final int MANY = 300 + 4 * Runtime.getRuntime().availableProcessors();
 
     final WatchedLog log;
     final ServerWatch watch;
@@ -71,6 +75,13 @@ final class Scene extends Steps implements AutoCloseable {
     /// Makes a call with one request, and asks for all of its responses.
     <Q, A> Call<Q, A> call(MethodDescriptor<Q, A> method, Q request) {
         return open(method).askForAll().send(request).finish();
+    }
+
+    /// Makes the empty log a long one, and returns its end.
+    long lengthen() {
+        log.beginAt(ListLog.FAR);
+        step("the log ends at offset " + ListLog.FAR);
+        return ListLog.FAR;
     }
 
     /// Adds records to the log, as another producer would.

@@ -33,10 +33,14 @@ final class ServerWatch implements ServerInterceptor {
     /// While true, a status leaves only after the requests that are on their way have arrived.
     final AtomicBoolean delaysStatus = new AtomicBoolean();
 
+    /// That of the call that has begun last.
+    volatile Preemption latest = new Preemption();
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         WatchedCall<Q, A> watched = new WatchedCall<>(call);
+        latest = watched.preemption;
         try {
             return new WatchedListener<>(next.startCall(watched, headers), watched);
         } catch (RuntimeException failure) {
@@ -49,6 +53,7 @@ final class ServerWatch implements ServerInterceptor {
 
         private final CompletableFuture<Boolean> allArrived = new CompletableFuture<>();
         private final AtomicBoolean isClosed = new AtomicBoolean();
+        private final Preemption preemption = new Preemption();
 
         WatchedCall(ServerCall<Q, A> call) {
             super(call);
@@ -57,7 +62,20 @@ final class ServerWatch implements ServerInterceptor {
         @Override
         public boolean isReady() {
             readyChecks.incrementAndGet();
-            return super.isReady();
+            boolean isReady = super.isReady();
+            if (!isReady) {
+                preemption.afterALook();
+            }
+            return isReady;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            boolean isCancelled = super.isCancelled();
+            if (!isCancelled && !super.isReady()) {
+                preemption.afterALook();
+            }
+            return isCancelled;
         }
 
         @Override
@@ -117,7 +135,7 @@ final class ServerWatch implements ServerInterceptor {
 
         private void run(Runnable callback) {
             try {
-                callback.run();
+                call.preemption.run(callback);
             } catch (RuntimeException failure) {
                 call.fail(failure);
             }

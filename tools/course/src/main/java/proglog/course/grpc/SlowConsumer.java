@@ -58,6 +58,13 @@ public final class SlowConsumer {
         }
     }
 
+    /// Waits until no thread that has read the log runs.
+    static void awaitSleep(Scene scene) {
+        scene.within(
+                Duration.ofSeconds(1),
+                () -> scene.log.readers().stream().noneMatch(SlowConsumer::runs));
+    }
+
     private static boolean runs(Thread thread) {
         return thread.getState() == Thread.State.RUNNABLE;
     }

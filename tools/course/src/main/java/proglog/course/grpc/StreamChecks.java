@@ -266,6 +266,57 @@ public abstract class StreamChecks extends ServiceChecks {
         }
     }
 
+    @Test
+    void streamsALongLog() throws Exception {
+        String advice = "An offset has 64 bits. Keep it in a long.";
+        try (Scene scene = start()) {
+            long first = scene.lengthen();
+            scene.open(getProduceStreamMethod())
+                    .askForAll()
+                    .send(produceValues("a", "b"))
+                    .expect(produced(first, 2), advice);
+            scene.call(getConsumeStreamMethod(), consume(first))
+                    .expect(consumed(first, "a"), advice)
+                    .expect(consumed(first + 1, "b"), advice);
+            var batched = consume(first + 1).toBuilder().setMaxBatchBytes(1 << 30).build();
+            scene.require(
+                    records(scene.call(getConsumeStreamMethod(), batched).next(advice))
+                            .equals(List.of(first + 1 + "=b")),
+                    "The batch should have held the record at offset " + (first + 1) + ".",
+                    advice);
+        }
+    }
+
+    @Test
+    void servesManyStreamsAtOnce() throws Exception {
+        String advice =
+                "A stream keeps its thread for as long as it is open, so a pool runs out of"
+                        + " threads. Start a virtual thread for each stream.";
+        try (Scene scene = start()) {
+            scene.fill("a");
+            List<Call<ConsumeRequest, ConsumeResponse>> consumers = new ArrayList<>();
+            for (int i = 0; i < Scene.MANY; i++) {
+                scene.open(getProduceStreamMethod())
+                        .askForAll()
+                        .send(produceRecord("a"))
+                        .expect(produced(i + 1, 1), advice);
+            }
+            long last = scene.log.end() - 1;
+            while (consumers.size() < Scene.MANY) {
+                scene.step(
+                        "the number of consumers that wait for the next record is "
+                                + consumers.size());
+                consumers.add(
+                        scene.call(getConsumeStreamMethod(), consume(last))
+                                .expect(consumed(last, "a"), advice));
+            }
+            scene.fill("b");
+            for (var consumer : consumers) {
+                consumer.expect(consumed(last + 1, "b"), advice);
+            }
+        }
+    }
+
     private static void awaitWaiter(Scene scene, Call<ConsumeRequest, ConsumeResponse> consumer)
             throws InterruptedException {
         if (!scene.within(Scene.LIMIT, () -> scene.log.waiters() > 0 || consumer.hasEvent())) {

@@ -27,6 +27,7 @@ final class WatchedLog implements Log {
     private final List<byte[]> records = new ArrayList<>();
     private final Map<String, Exception> failures = new HashMap<>(); // by value
     private final Set<Thread> readers = new HashSet<>();
+    private long first; // the offset of the first of `records`
     private int appends;
     private long reads;
     private int waiters;
@@ -47,12 +48,12 @@ final class WatchedLog implements Log {
         }
         List<byte[]> rivals = hasRival ? List.of("rival".getBytes(UTF_8)) : List.of();
         records.addAll(rivals);
-        long first = records.size();
+        long offset = end();
         records.addAll(values);
         records.addAll(rivals);
         appends++;
         notifyAll();
-        return first;
+        return offset;
     }
 
     @Override
@@ -60,17 +61,17 @@ final class WatchedLog implements Log {
         noteReader();
         reads++;
         hold();
-        if (offset < 0 || offset >= records.size()) {
+        if (offset < first || offset >= end()) {
             return Optional.empty();
         }
-        byte[] value = records.get((int) offset);
+        byte[] value = records.get((int) (offset - first));
         failFor(value);
         return Optional.of(value);
     }
 
     @Override
     public synchronized long end() {
-        return records.size();
+        return first + records.size();
     }
 
     @Override
@@ -78,7 +79,7 @@ final class WatchedLog implements Log {
         noteReader();
         long deadline = System.nanoTime() + NANOSECONDS.convert(timeout);
         int expiry = expiries;
-        while (offset >= records.size()) {
+        while (offset >= end()) {
             long left = deadline - System.nanoTime();
             if (left <= 0 || expiry != expiries) {
                 return false;
@@ -100,6 +101,11 @@ final class WatchedLog implements Log {
         isClosed = true;
         holdsReads = false;
         notifyAll();
+    }
+
+    /// Gives the first record this offset. No check asks for an earlier one.
+    synchronized void beginAt(long offset) {
+        first = offset;
     }
 
     synchronized void add(String... values) {
