@@ -54,6 +54,16 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
+    void aMemberRestartsAfterManyIncarnations() {
+        Scenario run = new Scenario(protocol(), 1);
+        run.form(2);
+        run.pauseBriefly("b", 300, OUTBID);
+        run.kill("b");
+        run.start("b", "second life", "a");
+        run.settle(OUTBID);
+    }
+
+    @Test
     void aMemberRestartsAtAnotherAddress() {
         withFiveMembers(run -> {
             run.network.tell("c crashes, and gets another address");
@@ -114,16 +124,12 @@ public abstract class ComebackChecks extends SimulatedChecks {
             run.run(100);
             run.kill("k");
             int before = run.network.sent();
-            for (int i = 0; i < Scenario.PATIENCE && isListed(run, "k"); i++) {
+            for (int i = 0; i < Scenario.PATIENCE && run.isListed("k"); i++) {
                 run.run(1);
             }
             counts.add(run.network.sent() - before);
         });
         new Score("cost of detecting a crash among 20 members", "packets", 729)
                 .report(reporter, counts.stream().mapToInt(count -> count).average().orElseThrow());
-    }
-
-    private static boolean isListed(Scenario run, String name) {
-        return run.network.running().stream().anyMatch(node -> node.members.containsKey(name));
     }
 }

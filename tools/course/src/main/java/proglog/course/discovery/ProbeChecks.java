@@ -12,6 +12,7 @@ public abstract class ProbeChecks extends SimulatedChecks {
                     + " it ask them to probe it, and does the ack find its way back in time?";
     private static final int SMALL = 5;
     private static final int LARGE = 20;
+    private static final int HUGE = 260; // more than a byte counts
 
     @Test
     void aSlowLinkIsNoDeath() {
@@ -62,6 +63,42 @@ public abstract class ProbeChecks extends SimulatedChecks {
                 "Does a helper wait for the ack of k before it responds? Only a few nodes probe k"
                         + " themselves: do the others hear of its death, and does that news win"
                         + " against older news that it is alive?");
+    }
+
+    @Test
+    void theAckOfAnotherMemberEndsNoProbe() {
+        String advice =
+                "An ack of a or b came while c was probed. An ack counts only for the probe of the"
+                        + " member that has sent it.";
+        inEachRun(run -> {
+            run.form(2);
+            run.run(60);
+            int beforeC = run.network.now();
+            run.start("c", "tag of c", "a");
+            run.run(Scenario.PATIENCE);
+            run.kill("c");
+            run.network.tell(
+                    "again and again, a and b get copies of their packets from before c started");
+            for (int i = 0; i < Scenario.PATIENCE && run.isListed("c"); i += 4) {
+                run.network.repeatPacketsUntil(beforeC);
+                run.keepTheLiving(4, advice);
+            }
+            run.requireSettled(advice);
+        });
+    }
+
+    @Test
+    void aNewcomerLearnsOfHundredsOfMembers() {
+        String advice = "A view may have any number of members. Write their number as an int.";
+        Scenario run = new Scenario(protocol(), 1);
+        run.network.tell("a starts, and is the seed of %s more nodes".formatted(HUGE));
+        run.network.start("a", "", List.of());
+        for (int i = 0; i < HUGE; i++) {
+            run.network.start("n" + i, "", List.of("a"));
+        }
+        run.awaitFullView("a", advice);
+        run.start("z", "", "a");
+        run.awaitFullView("z", advice);
     }
 
     @Test

@@ -16,6 +16,9 @@ final class Scenario {
     /// The ticks in which all nodes must be right after a change.
     static final int PATIENCE = 600;
 
+    /// The ticks of a pause that is no death.
+    static final int BRIEF = 60;
+
     private static final int STEADY = 300;
     private static final int SLOW = 100;
 
@@ -136,6 +139,38 @@ final class Scenario {
             network.repeatAnOldPacket();
             hold(1, node -> anyError(node).or(() -> suspected(node)), advice);
         }
+    }
+
+    /// Runs until `name` lists all running nodes, whatever the others believe.
+    void awaitFullView(String name, String advice) {
+        network.observeOnly(name);
+        Function<SimulatedNode, Optional<Wrong>> rule =
+                node -> node.name.equals(name) ? missing(node) : Optional.empty();
+        for (int i = 0; i < PATIENCE && wrong(rule).isPresent(); i++) {
+            network.step();
+        }
+        require(rule, "At tick " + network.now() + ", ", advice);
+    }
+
+    /// Pauses `name` for a short time, so many times. Each pause begins when no node suspects it.
+    void pauseBriefly(String name, int times, String advice) {
+        for (int pause = 1; pause <= times; pause++) {
+            network.tell(
+                    "pause number %s of %s begins, and lasts %s ticks"
+                            .formatted(pause, name, BRIEF));
+            network.pause(name, true);
+            keepTheLiving(BRIEF, advice);
+            resume(name);
+            for (int i = 0; i < PATIENCE && (i < 20 || wrong(this::suspected).isPresent()); i++) {
+                keepTheLiving(1, advice);
+            }
+            requireNoSuspicion(advice);
+        }
+    }
+
+    /// Whether any node lists `name`.
+    boolean isListed(String name) {
+        return network.running().stream().anyMatch(node -> node.members.containsKey(name));
     }
 
     /// Requires that no node suspects a running one now.

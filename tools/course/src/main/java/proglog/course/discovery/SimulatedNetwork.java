@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import proglog.course.GossipProtocol;
 import proglog.course.GossipProtocol.Packet;
 import proglog.course.Story;
@@ -40,6 +41,7 @@ final class SimulatedNetwork {
     private final Map<Link, Integer> delays = new HashMap<>();
     private final List<InFlight> inFlight = new ArrayList<>();
     private final List<InFlight> past = new ArrayList<>();
+    private Predicate<String> isObserved = _ -> true;
     private double loss;
     private int now;
     private int sent;
@@ -94,6 +96,11 @@ final class SimulatedNetwork {
         delays.put(new Link(from, to), ticks);
     }
 
+    /// From now on, asks no other node what it believes. That saves time among hundreds.
+    void observeOnly(String name) {
+        isObserved = name::equals;
+    }
+
     void repairLinks() {
         delays.clear();
     }
@@ -105,7 +112,15 @@ final class SimulatedNetwork {
 
     /// Delivers a copy of a random packet of the whole run in the next tick, if it has a receiver.
     void repeatAnOldPacket() {
-        InFlight old = past.get(random.nextInt(past.size()));
+        repeat(past.get(random.nextInt(past.size())));
+    }
+
+    /// Delivers a copy of each packet that was due by `tick` in the next tick.
+    void repeatPacketsUntil(int tick) {
+        past.stream().takeWhile(old -> old.due() <= tick).forEach(this::repeat);
+    }
+
+    private void repeat(InFlight old) {
         String from = names.getOrDefault(old.from(), "");
         String to = names.getOrDefault(old.packet().to(), "");
         String text =
@@ -123,7 +138,9 @@ final class SimulatedNetwork {
                     send(node, node.protocol.receive(one.from(), one.packet().bytes().clone()));
                 }
                 send(node, node.protocol.tick());
-                node.observe(now).forEach(timeline::add);
+                if (isObserved.test(node.name)) {
+                    node.observe(now).forEach(timeline::add);
+                }
             }
         }
         inFlight.removeIf(one -> one.due() <= now && !isBound(one.packet().to()));
@@ -185,7 +202,9 @@ final class SimulatedNetwork {
                 name,
                 _ -> {
                     int number = names.size() + 1;
-                    InetAddress host = InetAddress.ofLiteral("127.0.0." + number);
+                    InetAddress host =
+                            InetAddress.ofLiteral(
+                                    "127.0.%s.%s".formatted(number / 250, number % 250));
                     InetSocketAddress address = new InetSocketAddress(host, 40_000 + number);
                     names.put(address, name);
                     return address;

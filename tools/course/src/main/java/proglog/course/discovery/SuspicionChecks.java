@@ -6,8 +6,7 @@ import org.junit.jupiter.api.Test;
 /// Stage 7c: a silent member is suspected first, and a living one refutes that.
 public abstract class SuspicionChecks extends SimulatedChecks {
 
-    private static final int PAUSE = 60;
-    private static final int PAUSES = 25; // their suspicions add up to more than any allowed timer
+    private static final int PAUSES = 300; // more incarnations than a byte holds
     private static final String REFUTE =
             "A failed probe only makes a suspect. Does the suspect hear of that and raise its"
                     + " incarnation, and does the higher incarnation end the suspicion and its"
@@ -46,10 +45,13 @@ public abstract class SuspicionChecks extends SimulatedChecks {
     @Test
     void aMemberRefutesEachNewSuspicion() {
         Scenario run = new Scenario(protocol(), 1);
-        run.form(5);
-        for (int i = 0; i < PAUSES; i++) {
-            pauseBriefly(run, "Short pauses must not add up. " + REFUTE);
-        }
+        String advice =
+                "Short pauses must not add up, and an incarnation may be any int. " + REFUTE;
+        run.form(3);
+        run.pauseBriefly("c", PAUSES, advice);
+        pauseBriefly(run, advice);
+        run.kill("c");
+        run.settle("An incarnation may be any int. Compare boxed numbers with equals.");
     }
 
     @Test
@@ -101,7 +103,7 @@ public abstract class SuspicionChecks extends SimulatedChecks {
 
     private static void pauseBriefly(Scenario run, String advice) {
         run.pause("c");
-        run.keepTheLiving(PAUSE, advice);
+        run.keepTheLiving(Scenario.BRIEF, advice);
         run.resume("c");
         run.keepTheLiving(Scenario.PATIENCE, advice);
         run.requireNoSuspicion(advice);
