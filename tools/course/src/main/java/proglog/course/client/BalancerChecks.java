@@ -1,6 +1,7 @@
 package proglog.course.client;
 
 import io.grpc.Attributes;
+import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
 import io.grpc.NameResolver;
@@ -9,6 +10,7 @@ import io.grpc.util.ForwardingLoadBalancerHelper;
 import io.grpc.util.ForwardingSubchannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,7 +26,9 @@ abstract class BalancerChecks extends ChannelChecks {
 
     final List<LoadBalancer.Subchannel> created = new CopyOnWriteArrayList<>();
     final Set<LoadBalancer.Subchannel> shutDown = ConcurrentHashMap.newKeySet();
+    final Map<LoadBalancer.Subchannel, String> serverOf = new ConcurrentHashMap<>();
     final AtomicInteger refreshes = new AtomicInteger();
+    final List<LoadBalancer.SubchannelPicker> pickers = new CopyOnWriteArrayList<>();
     WatchedChannel channel;
     private NameResolver.@Nullable Listener2 listener;
 
@@ -96,22 +100,32 @@ abstract class BalancerChecks extends ChannelChecks {
             }
 
             @Override
+            public void updateBalancingState(
+                    ConnectivityState state, LoadBalancer.SubchannelPicker picker) {
+                pickers.add(picker);
+                helper.updateBalancingState(state, picker);
+            }
+
+            @Override
             public LoadBalancer.Subchannel createSubchannel(
                     LoadBalancer.CreateSubchannelArgs args) {
                 LoadBalancer.Subchannel real = helper.createSubchannel(args);
                 created.add(real);
-                return new ForwardingSubchannel() {
-                    @Override
-                    protected LoadBalancer.Subchannel delegate() {
-                        return real;
-                    }
+                LoadBalancer.Subchannel watched =
+                        new ForwardingSubchannel() {
+                            @Override
+                            protected LoadBalancer.Subchannel delegate() {
+                                return real;
+                            }
 
-                    @Override
-                    public void shutdown() {
-                        shutDown.add(real);
-                        real.shutdown();
-                    }
-                };
+                            @Override
+                            public void shutdown() {
+                                shutDown.add(real);
+                                real.shutdown();
+                            }
+                        };
+                serverOf.put(watched, cluster.name(args.getAddresses().getFirst().getAddresses()));
+                return watched;
             }
         };
     }

@@ -76,18 +76,29 @@ public abstract class FindingChecks extends ClientChecks {
         cluster.server("b").become(State.LAGGING, "falls behind");
         new DirectCalls(cluster).produce("a", 0, 0, "one", "two");
 
-        requireEnd(cluster, 7);
-        requireEnd(cluster, 2);
+        requireEnd(cluster, 1L << 32, 2);
+        requireEnd(cluster, 2, 2);
     }
 
-    private static void requireEnd(ScriptedCluster cluster, long offset) {
+    @Test
+    void aReadPastTheEndOfALongLogTellsTheEnd() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        long end = cluster.lengthen();
+        requireEnd(cluster, end, end);
+        cluster.require(
+                failureOfRead(cluster, end - 1).isEmpty(),
+                "A read of the last record fails.",
+                "Offsets and the end of the log are longs.");
+    }
+
+    private static void requireEnd(ScriptedCluster cluster, long offset, long end) {
         Optional<RuntimeException> failure = failureOfRead(cluster, offset).map(Failures::of);
 
         cluster.require(
                 failure.orElse(null) instanceof OffsetOutOfRangeException outside
-                        && outside.range().next() == 2,
-                "A read of offset %s should tell Proglog's client that the log ends at 2. It gets: "
-                                .formatted(offset)
+                        && outside.range().next() == end,
+                "A read of offset %s should tell Proglog's client that the log ends at %s. It gets: "
+                                .formatted(offset, end)
                         + failure.map(String::valueOf).orElse("a record"),
                 "Respond with OutOfRange.of(offset, log.end()), and take the end after the"
                         + " barrier.");
@@ -130,6 +141,7 @@ public abstract class FindingChecks extends ClientChecks {
     @Test
     void theClientAppendsAtALeaderThatIsNoSeed() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
+        long first = cluster.lengthen();
         String advice = "Call GetServers on a seed, then Produce at the leader's rpc_addr.";
 
         try (WatchedClient client = connect(cluster, "a")) {
@@ -138,9 +150,10 @@ public abstract class FindingChecks extends ClientChecks {
 
             cluster.requireLog("c", List.of("one", "two", "three"), "Send all values, in order.");
             cluster.require(
-                    offsets.equals(List.of(0L, 2L)),
-                    "The appends should return [0, 2], but return %s.".formatted(offsets),
-                    "Return the offset in the server's response.");
+                    offsets.equals(List.of(first, first + 2)),
+                    "The appends should return [%s, %s], but return %s."
+                            .formatted(first, first + 2, offsets),
+                    "Return the offset in the server's response, a long.");
             cluster.require(
                     cluster.calls("Produce") == 2,
                     "Two appends made %s calls of Produce.".formatted(cluster.calls("Produce")),

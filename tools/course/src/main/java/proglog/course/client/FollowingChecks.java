@@ -89,6 +89,7 @@ public abstract class FollowingChecks extends ClientChecks {
             throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
 
+        long second = cluster.lengthen() + 1;
         try (WatchedClient client = connect(cluster, AMPLE, AMPLE.multipliedBy(2), seeds)) {
             client.append(advice, "one");
             fault.accept(cluster);
@@ -96,8 +97,8 @@ public abstract class FollowingChecks extends ClientChecks {
 
             cluster.requireLog("c", List.of("one", "two"), advice);
             cluster.require(
-                    offset == 1,
-                    "'two' is at offset 1, but its append returns %s.".formatted(offset),
+                    offset == second,
+                    "'two' is at offset %s, but its append returns %s.".formatted(second, offset),
                     "Return the offset of the attempt that succeeded.");
         }
         cluster.requireDeadlines("");

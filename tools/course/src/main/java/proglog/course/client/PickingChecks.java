@@ -1,8 +1,15 @@
 package proglog.course.client;
 
+import io.grpc.CallOptions;
+import io.grpc.LoadBalancer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import proglog.v1.LogGrpc;
 
 /// Stage 9e: appends go to the leader, and reads to the followers in turn.
 public abstract class PickingChecks extends BalancerChecks {
@@ -35,17 +42,82 @@ public abstract class PickingChecks extends BalancerChecks {
         requireRoute("Consume", TURN, "b", "b", "b", "c", "c", "c");
         requireRoute("ConsumeStream", TURN, "b", "c");
         requireRoute("GetServers", "All other calls go to the followers, too.", "b", "c");
-        Set<String> servers = new HashSet<>();
+        Set<String> asked = new HashSet<>();
         for (int i = 0; i < 40; i++) {
             report("a", "b", "c");
-            servers.add(channel.call("Consume").server());
+            asked.add(channel.call("Consume").server());
             channel.call("Produce");
         }
         cluster.require(
-                servers.equals(Set.of("b", "c")),
-                "With an append and a new picker between them, 40 reads go to %s."
-                        .formatted(servers),
+                asked.equals(Set.of("b", "c")),
+                "With an append and a new picker between them, 40 reads go to %s.".formatted(asked),
                 TURN + " Count only reads.");
+    }
+
+    @Test
+    void readsGoOnWhenTheirCountOverflows() {
+        report("a", "b", "c");
+        LoadBalancer.SubchannelPicker picker = pickers.getLast();
+        Counters.windForward(picker, () -> pick(picker, LogGrpc.getConsumeMethod()));
+        cluster.step("the picker has counted %s reads".formatted(Integer.MAX_VALUE - 1));
+        String advice = "An int overflows, and % keeps the sign. Use Math.floorMod.";
+        List<String> found =
+                Stream.generate(() -> pick(picker, LogGrpc.getConsumeMethod())).limit(6).toList();
+        cluster.require(
+                Set.copyOf(found).equals(Set.of("b", "c")),
+                "The next reads go to %s.".formatted(found),
+                advice);
+    }
+
+    @Test
+    void aPickerKeepsItsOwnCopy() {
+        report("a", "b", "c");
+        LoadBalancer.SubchannelPicker old = pickers.getLast();
+        cluster.step("a thread begins to pick with the current picker, and loses its processor");
+        report("b", "a");
+        List<String> found =
+                Stream.of(
+                                LogGrpc.getProduceMethod(),
+                                LogGrpc.getConsumeMethod(),
+                                LogGrpc.getConsumeMethod())
+                        .map(method -> pick(old, method))
+                        .sorted()
+                        .toList();
+        cluster.require(
+                found.equals(List.of("a", "b", "c")),
+                "The old picker sends an append and two reads to %s: it shares state that the balancer changes."
+                        .formatted(found),
+                "Pickers run outside the synchronization context, also in the middle of a change."
+                        + " Give each one a copy of the leader and the followers.");
+    }
+
+    /// Asks a picker as gRPC does, and returns the server.
+    private String pick(LoadBalancer.SubchannelPicker picker, MethodDescriptor<?, ?> method) {
+        var args =
+                new LoadBalancer.PickSubchannelArgs() {
+                    @Override
+                    public CallOptions getCallOptions() {
+                        return CallOptions.DEFAULT;
+                    }
+
+                    @Override
+                    public Metadata getHeaders() {
+                        return new Metadata();
+                    }
+
+                    @Override
+                    public MethodDescriptor<?, ?> getMethodDescriptor() {
+                        return method;
+                    }
+                };
+        try {
+            LoadBalancer.Subchannel picked = picker.pickSubchannel(args).getSubchannel();
+            return picked == null
+                    ? WatchedChannel.WAITS
+                    : serverOf.getOrDefault(picked, "another subchannel");
+        } catch (IndexOutOfBoundsException failure) {
+            return failure.toString();
+        }
     }
 
     @Test

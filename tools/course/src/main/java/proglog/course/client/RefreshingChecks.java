@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import proglog.Deadline;
 import proglog.course.client.ScriptedServer.State;
 
 /// Stage 9g: the resolver follows the leader.
@@ -119,5 +120,17 @@ public abstract class RefreshingChecks extends ChannelChecks {
                 cluster.calls("") <= before + 3,
                 "gRPC called refresh 50 times, and the resolver asked a frozen server again.",
                 "Begin no round while one is under way: an old result could replace a newer one.");
+    }
+
+    @Test
+    void theTimerBeginsNoSecondRound() {
+        resolve(OFTEN);
+        Stream.of("a", "b", "c")
+                .forEach(name -> cluster.server(name).become(State.FROZEN, "freezes"));
+        long most = cluster.calls("") + 3;
+        cluster.require(
+                !Deadline.after(OFTEN.multipliedBy(20)).poll(OFTEN, () -> cluster.calls("") > most),
+                "An interval has passed, and the resolver asked a frozen server again.",
+                "The timer, too, begins no round while one is under way.");
     }
 }

@@ -1,5 +1,7 @@
 package proglog.course.client;
 
+import static proglog.course.ListLog.FAR;
+
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.List;
@@ -15,6 +17,11 @@ import proglog.v1.ProduceRequest;
 public abstract class RepeatingChecks extends ClientChecks {
 
     private static final int IN_FLIGHT = 64;
+
+    // Two producers whose ids differ only in the upper half.
+    private static final long ANN = 7_000_000_000L;
+    private static final long BOB = ANN - (2L << 32);
+
     private static final String NUMBER =
             "Choose a random producer_id other than 0 for each client. Count its appends from 1 on,"
                     + " and send every attempt of an append with the same sequence.";
@@ -114,9 +121,9 @@ public abstract class RepeatingChecks extends ClientChecks {
     void aRepetitionGetsTheFirstAnswer() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
 
-        send(cluster, "a", 7, 1, 0, REPLICATE, "one", "two");
-        send(cluster, "a", 7, 2, 2, REPLICATE, "three");
-        send(cluster, "a", 7, 2, 2, REPLICATE, "three");
+        send(cluster, "a", ANN, FAR + 1, 0, REPLICATE, "one", "two");
+        send(cluster, "a", ANN, FAR + 2, 2, REPLICATE, "three");
+        send(cluster, "a", ANN, FAR + 2, 2, REPLICATE, "three");
 
         cluster.requireLog("a", List.of("one", "two", "three"), REPLICATE);
     }
@@ -170,9 +177,9 @@ public abstract class RepeatingChecks extends ClientChecks {
         ScriptedCluster cluster = cluster(server(), "a");
         String advice = "A sequence that is not remembered is new, whether it is higher or lower.";
 
-        send(cluster, "a", 7, 1, 0, advice, "one");
-        send(cluster, "a", 7, 66, 1, advice, "two");
-        send(cluster, "a", 7, 65, 2, advice, "three");
+        send(cluster, "a", ANN, FAR + 1, 0, advice, "one");
+        send(cluster, "a", ANN, FAR + 66, 1, advice, "two");
+        send(cluster, "a", ANN, FAR + 65, 2, advice, "three");
     }
 
     @Test
@@ -182,23 +189,25 @@ public abstract class RepeatingChecks extends ClientChecks {
                 "Proglog's producer retries up to %s appends at once. Remember at least so many for"
                                 .formatted(IN_FLIGHT)
                         + " each producer, each with its offset.";
-        LongStream.range(0, IN_FLIGHT).forEach(i -> send(cluster, "a", 7, i + 1, i, advice, "x"));
-        send(cluster, "a", 8, 1, IN_FLIGHT, advice, "y");
+        LongStream.range(0, IN_FLIGHT)
+                .forEach(i -> send(cluster, "a", ANN, FAR + i + 1, i, advice, "x"));
+        send(cluster, "a", BOB, FAR + 1, IN_FLIGHT, advice, "y");
 
-        LongStream.range(0, IN_FLIGHT).forEach(i -> send(cluster, "a", 7, i + 1, i, advice, "x"));
+        LongStream.range(0, IN_FLIGHT)
+                .forEach(i -> send(cluster, "a", ANN, FAR + i + 1, i, advice, "x"));
     }
 
     @Test
     void remembersThroughARestart() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         String advice = "Raft applies all commands again, also the retries. Skip the same ones.";
-        send(cluster, "a", 7, 1, 0, advice, "one");
-        send(cluster, "a", 7, 1, 0, advice, "one");
-        send(cluster, "a", 7, 2, 1, advice, "two");
+        send(cluster, "a", ANN, FAR + 1, 0, advice, "one");
+        send(cluster, "a", ANN, FAR + 1, 0, advice, "one");
+        send(cluster, "a", ANN, FAR + 2, 1, advice, "two");
 
         cluster.restart("a", Optional.empty());
 
-        send(cluster, "a", 7, 2, 1, advice, "two");
+        send(cluster, "a", ANN, FAR + 2, 1, advice, "two");
         cluster.requireLog("a", List.of("one", "two"), advice);
     }
 
@@ -213,12 +222,43 @@ public abstract class RepeatingChecks extends ClientChecks {
         String advice =
                 "A snapshot replaces the commands before it. It needs what you remember and the"
                         + " inner machine's snapshot, and restore must read exactly the first part."
-                        + " Close neither stream.";
+                        + " Close neither stream, and write ids and sequences as longs.";
         cluster.kill("c");
-        send(cluster, "a", 7, 1, 0, advice, "one");
-        send(cluster, "a", 7, 2, 1, advice, "two");
-        send(cluster, "a", 8, 1, 2, advice, "three");
+        send(cluster, "a", ANN, FAR + 1, 0, advice, "one");
+        send(cluster, "a", ANN, FAR + 2, 1, advice, "two");
+        send(cluster, "a", BOB, FAR + 1, 2, advice, "three");
 
+        restoreOnC(cluster, readBytes, advice);
+        cluster.requireLog("c", List.of("one", "two", "three"), advice);
+        send(cluster, "c", ANN, FAR + 1, 0, advice, "one");
+        send(cluster, "c", BOB, FAR + 1, 2, advice, "three");
+        send(cluster, "c", ANN, FAR + 3, 3, advice, "four");
+    }
+
+    @Test
+    void remembersManyProducersOfALongLogThroughASnapshot() throws IOException {
+        String advice =
+                "Remember every producer. Ids, sequences and offsets are longs, and a count is an"
+                        + " int, also in the snapshot.";
+        ScriptedCluster cluster = cluster(LongLogMachine.below(server()), "a");
+        cluster.kill("c");
+        sendMany(cluster, "a", advice);
+        sendMany(cluster, "a", advice);
+        restoreOnC(cluster, 1 << 20, advice);
+        sendMany(cluster, "c", advice);
+    }
+
+    private static void sendMany(ScriptedCluster cluster, String leader, String advice) {
+        for (int i = 0; i < 300; i++) {
+            long offset = new DirectCalls(cluster).produce(leader, ANN + ((long) i << 32), 1, "x");
+            cluster.require(
+                    offset == FAR + i,
+                    "The value is at offset %s, but the response is %s.".formatted(FAR + i, offset),
+                    advice);
+        }
+    }
+
+    private static void restoreOnC(ScriptedCluster cluster, int readBytes, String advice) {
         try {
             cluster.step(
                     "a takes a snapshot, of which a read returns up to %s bytes"
@@ -229,11 +269,6 @@ public abstract class RepeatingChecks extends ClientChecks {
             throw cluster.story("A snapshot failed with " + failure, advice, failure);
         }
         cluster.elect("c");
-
-        cluster.requireLog("c", List.of("one", "two", "three"), advice);
-        send(cluster, "c", 7, 1, 0, advice, "one");
-        send(cluster, "c", 8, 1, 2, advice, "three");
-        send(cluster, "c", 7, 3, 3, advice, "four");
     }
 
     /// Appends at `leader`, which must answer `expected` and store the values only if they are new.

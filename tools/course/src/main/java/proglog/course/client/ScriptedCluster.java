@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
 import proglog.consensus.ClusterNode;
 import proglog.course.ClientConfig;
+import proglog.course.ListLog;
 import proglog.course.Steps;
 import proglog.course.Story;
 import proglog.course.client.ScriptedServer.State;
@@ -44,7 +45,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
     private final List<Bytes> commands = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Map<Integer, Runnable> afterCalls = new LinkedHashMap<>();
-    private long term;
+    private long term = ListLog.FAR;
     private @Nullable RuntimeException thrown; // the first, by the reader's server
 
     /// @param name `Produce a`
@@ -148,6 +149,13 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         servers.values().stream()
                 .filter(server -> !server.isCutOff())
                 .forEach(server -> server.learn(term, leader));
+    }
+
+    /// Makes the empty logs long ones, and returns their end.
+    long lengthen() {
+        servers.values().forEach(ScriptedServer::lengthen);
+        step("the logs end at offset " + ListLog.FAR);
+        return ListLog.FAR;
     }
 
     void kill(String name) {

@@ -85,6 +85,11 @@ final class ScriptedServer implements ServerInterceptor {
         return Objects.requireNonNull(raft, "the wiring has not started the engine");
     }
 
+    /// Makes the empty log a long one.
+    void lengthen() {
+        log.from(ListLog.FAR);
+    }
+
     List<String> records() {
         return log.texts();
     }

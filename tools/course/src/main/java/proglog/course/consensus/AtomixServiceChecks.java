@@ -1,6 +1,7 @@
 package proglog.course.consensus;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static proglog.course.ListLog.FAR;
 import static proglog.course.consensus.AtomixServers.NAMES;
 
 import io.atomix.primitive.PrimitiveType;
@@ -12,12 +13,14 @@ import io.atomix.storage.buffer.HeapBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
@@ -29,7 +32,13 @@ import proglog.course.Steps;
 public abstract class AtomixServiceChecks {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30); // for a busy machine
-    private static final List<String> RECORDS = List.of("red", "", "x".repeat(40_000), "blue");
+    private static final List<String> BATCH =
+            Stream.concat(
+                            Stream.of("red", "x".repeat(70_000)),
+                            Collections.nCopies(298, "").stream())
+                    .toList();
+    private static final List<String> RECORDS =
+            Stream.concat(BATCH.stream(), Stream.of("blue")).toList();
 
     private final BiFunction<PrimitiveType<?, ?, ?>, Log, PrimitiveService> service;
     private final BiFunction<RaftClient, PrimitiveType<?, ?, ?>, CompletableFuture<LogSession>>
@@ -68,21 +77,28 @@ public abstract class AtomixServiceChecks {
     private void requireReplication(LogSession session) {
         String offset = "The result of an append is the offset that LogMachine.apply returns.";
         expect(
-                "An append of three values",
-                session.append(Values.of("red", "", RECORDS.get(2))),
+                "An append of 300 values",
+                session.append(Values.of(BATCH.toArray(String[]::new))),
                 0,
                 offset);
         story.require(
                 servers.sent.contains("command"),
                 "Only one server has the acknowledged records.",
                 "Atomix does not replicate a query. What changes the state must be a command.");
-        expect("An append of blue", session.append(Values.of("blue")), 3, offset);
+        expect("An append of blue", session.append(Values.of("blue")), BATCH.size(), offset);
         story.require(
                 soon(() -> logs.stream().allMatch(log -> log.texts().equals(RECORDS))),
                 "The local logs do not come to the appended records.",
                 "Does the service give each command to one LogMachine on its local log?");
         servers.sent.clear();
-        expect("end()", session.end(), 4, "Respond with the end of the local log.");
+        story.step("For one query, the local logs have %s more records.".formatted(FAR));
+        logs.forEach(log -> log.from(FAR));
+        expect(
+                "end()",
+                session.end(),
+                FAR + RECORDS.size(),
+                "Respond with the end of the local log, a long.");
+        logs.forEach(log -> log.from(0));
         story.require(
                 !servers.sent.contains("command"),
                 "end() has written an entry to Raft's log on every server.",
@@ -113,11 +129,12 @@ public abstract class AtomixServiceChecks {
         expect(
                 "Its append of white",
                 second.append(Values.of("white")),
-                4,
+                RECORDS.size(),
                 "Each name is a service of its own. Do all clients use the same name?");
-        long end = first.end().orTimeout(1, SECONDS).exceptionally(_ -> 5L).join();
+        long fresh = RECORDS.size() + 1L;
+        long end = first.end().orTimeout(1, SECONDS).exceptionally(_ -> fresh).join();
         story.require(
-                end == 5,
+                end == fresh,
                 "Client 1 is told that the log ends at %s: a stale read.".formatted(end),
                 "Which ReadConsistency makes the leader ask a majority for each query?");
     }

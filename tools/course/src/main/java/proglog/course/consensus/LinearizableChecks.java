@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.delayedExecutor;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static proglog.course.ListLog.FAR;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,11 +52,11 @@ public abstract class LinearizableChecks {
     private void requireFreshReads() {
         Log log = log(PATIENCE);
         acknowledgeElsewhere("green");
-        expect("end()", log::end, "returns 2", BARRIER);
+        expect("end()", log::end, "returns " + (FAR + 2), BARRIER);
         acknowledgeElsewhere("blue");
-        expect("read(2)", () -> text(log, 2), "returns blue", BARRIER);
+        expectRead(log, FAR + 2, "returns blue", BARRIER);
         raft.onBarrier(() -> completedFuture(null));
-        expect("read(3)", () -> text(log, 3), "returns nothing", BARRIER);
+        expectRead(log, FAR + 3, "returns nothing", BARRIER);
     }
 
     @Test
@@ -73,10 +74,10 @@ public abstract class LinearizableChecks {
             String refuse = "Without a barrier the local log may be stale. Reject the read.";
 
             expect("end()", log::end, REFUSED, refuse);
-            expect("read(1)", () -> text(log, 1), REFUSED, refuse);
-            expect(
-                    "read(0)",
-                    () -> text(log, 0),
+            expectRead(log, FAR + 1, REFUSED, refuse);
+            expectRead(
+                    log,
+                    FAR,
                     "returns red",
                     "A record of the local log is committed and never changes. It needs no"
                             + " barrier.");
@@ -120,8 +121,14 @@ public abstract class LinearizableChecks {
             expect(
                     "end()",
                     log::end,
-                    "returns 2",
+                    "returns " + (FAR + 2),
                     "A barrier that began before this call does not cover green. Begin a new one.");
+            acknowledgeElsewhere("blue");
+            expectRead(
+                    log,
+                    FAR + 2,
+                    "returns blue",
+                    "Each read needs a barrier that began after it did.");
         } finally {
             first.complete(null);
             other.join(PATIENCE);
@@ -141,9 +148,9 @@ public abstract class LinearizableChecks {
     }
 
     private Log log(Duration timeout) {
-        local = new ListLog("red");
+        local = new ListLog("red").from(FAR);
         steps.clear();
-        steps.add("The node takes itself for the leader. Its local log has [red].");
+        steps.add("The node takes itself for the leader. Its log ends with red, at " + FAR + ".");
         return classes().linearizable().create(raft, local, timeout);
     }
 
@@ -174,8 +181,12 @@ public abstract class LinearizableChecks {
         return CompletableFuture.runAsync(() -> {}, delayedExecutor(3, SECONDS));
     }
 
-    private static String text(Log log, long offset) throws IOException {
-        return log.read(offset).map(Values::text).orElse("nothing");
+    private void expectRead(Log log, long offset, String wanted, String advice) {
+        expect(
+                "read(" + offset + ")",
+                () -> log.read(offset).map(Values::text).orElse("nothing"),
+                wanted,
+                advice);
     }
 
     private void expect(String name, Callable<?> call, String wanted, String advice) {

@@ -75,7 +75,12 @@ public abstract class MachineChecks {
             a.apply(1, 0, FORMAT, values);
 
             a.has(FORMAT, values);
-            new Node("b").restore(a).has(FORMAT, values);
+            Node b = new Node("b").restore(a);
+            b.has(FORMAT, values);
+            b.apply(ListLog.FAR, count, SNAPSHOT, "red");
+            Node c = new Node("c", values);
+            c.apply(1, 0, REPLAY, values);
+            c.has(REPLAY, values);
         }
     }
 
@@ -220,7 +225,9 @@ public abstract class MachineChecks {
             this.log = new ListLog(stored);
             this.machine = machine(log);
             if (stored.length > 0) {
-                steps.add("%s starts again. Its log has %s.".formatted(name, List.of(stored)));
+                steps.add(
+                        "%s starts again. Its log has %s."
+                                .formatted(name, Values.shown(List.of(stored))));
             }
         }
 

@@ -2,15 +2,18 @@ package proglog.course.consensus;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static proglog.course.ListLog.FAR;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +21,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,33 +80,39 @@ public abstract class ReplicatedLogChecks extends Steps {
 
     @Test
     void returnsTheResultOfItsOwnCommand() throws IOException {
-        var raft = new ScriptedRaft(_ -> completedFuture(41L));
+        var raft = new ScriptedRaft(_ -> completedFuture(FAR));
 
         long first = replicated(raft, local).append(Values.of("red"));
 
-        step("Commands of other clients come first, and the proposal completes with 41.");
+        step("Commands of other clients come first, and the proposal completes with " + FAR + ".");
         require(
-                first == 41,
+                first == FAR,
                 "append returns %s.".formatted(first),
-                "Only the result of the proposal tells the offset; the log's end does not.");
+                "Only the result of the proposal tells the offset, a long; the log's end does"
+                        + " not.");
     }
 
     @Test
     void readsTheLocalLog() throws IOException, InterruptedException {
-        Log log = replicated(applyingAtOnce(), new ListLog("red", "green"));
-        step("The local log has [red, green].");
+        Log log = replicated(applyingAtOnce(), new ListLog("red", "green").from(FAR));
+        long end = FAR + 2;
+        step("The local log has [red, green] from offset %s on.".formatted(FAR));
         String advice = "read, end and await ask the local log.";
-
+        require(log.end() == end, "end returns %s.".formatted(log.end()), advice);
+        List<String> found = new ArrayList<>();
+        for (long offset = FAR; offset <= end; offset++) {
+            found.add(log.read(offset).map(Values::text).orElse("nothing"));
+        }
         require(
-                Values.in(log).equals(List.of("red", "green")) && log.read(2).isEmpty(),
-                "end and read show %s.".formatted(Values.in(log)),
+                found.equals(List.of("red", "green", "nothing")),
+                "Three reads return %s.".formatted(found),
                 advice);
-        require(log.await(1, PATIENCE), "await(1) returns false.", advice);
+        require(log.await(end - 1, PATIENCE), "await returns false for green.", advice);
         long start = System.nanoTime();
-        require(!log.await(2, Duration.ofMillis(50)), "await(2) returns true.", advice);
+        require(!log.await(end, Duration.ofMillis(50)), "await returns true at the end.", advice);
         require(
                 System.nanoTime() - start > Duration.ofMillis(40).toNanos(),
-                "await(2) returns before its timeout.",
+                "await returns before its timeout.",
                 advice);
     }
 
@@ -111,14 +121,14 @@ public abstract class ReplicatedLogChecks extends Steps {
         ScriptedRaft raft = applyingAtOnce();
         Log log = replicated(raft, local);
         log.append(Values.of("red"));
-        raft.enterTerm(5);
+        raft.enterTerm(FAR);
         step("The node leads term 1, and appends [red].");
-        step("It is elected again, in term 5, and a client appends [green].");
+        step("It is elected again, in term %s, and a client appends [green].".formatted(FAR));
 
         require(
                 failureOf(log).isEmpty(),
                 "The append fails, although the node leads.",
-                "Ask raft.leadership() for the term at each proposal.");
+                "Ask raft.leadership() for the term, a long, at each proposal.");
     }
 
     @Test
@@ -218,6 +228,46 @@ public abstract class ReplicatedLogChecks extends Steps {
         } finally {
             committed.complete(0L);
         }
+    }
+
+    @Test
+    void letsHundredsOfAppendsWaitAtOnce() throws Exception {
+        int clients = 300 + 4 * Runtime.getRuntime().availableProcessors();
+        var proposals = new Semaphore(0);
+        var committed = new CompletableFuture<Long>();
+        var next = new AtomicLong(FAR);
+        Log log =
+                replicated(
+                        new ScriptedRaft(_ -> {
+                            long offset = next.getAndIncrement();
+                            proposals.release();
+                            return committed.thenApply(_ -> offset);
+                        }),
+                        local);
+        List<FutureTask<Long>> appends = new ArrayList<>();
+        try {
+            while (appends.size() < clients) {
+                appends.add(new FutureTask<>(() -> log.append(Values.of("red"))));
+                Thread.ofVirtual().start(appends.getLast());
+                require(
+                        proposals.tryAcquire(5, TimeUnit.SECONDS),
+                        "While %s appends wait for Raft, the next one proposes nothing."
+                                .formatted(appends.size() - 1),
+                        "Propose and wait in the caller's thread. A pool limits the commands that"
+                                + " can share a sync.");
+            }
+        } finally {
+            committed.complete(0L);
+        }
+        Set<Long> offsets = new HashSet<>();
+        for (FutureTask<Long> append : appends) {
+            offsets.add(append.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
+        require(
+                offsets.size() == clients,
+                "%s appends at once return only %s different offsets."
+                        .formatted(clients, offsets.size()),
+                "Threads share the fields. Keep the future of a proposal in a local variable.");
     }
 
     // Waits until `call` has ended or has proposed. A thread that is merely slow is runnable.

@@ -1,5 +1,7 @@
 package proglog.course.observability;
 
+import static proglog.course.ListLog.FAR;
+
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;
@@ -44,6 +46,21 @@ public abstract class CounterChecks extends ObservedLogChecks {
                     "The inner log should have seen " + expected + ".",
                     "Pass on each call once and unchanged, await and close too.");
         }
+    }
+
+    @Test
+    void passesOnLargeNumbers() throws IOException, InterruptedException {
+        inner.lengthen();
+        step("The inner log ends at offset " + FAR + ".");
+        Log log = observed();
+        expectSame("append of 70000 records", FAR, log.append(values(70_000)));
+        expectSame("end()", FAR + 70_000, log.end());
+        expectSame(
+                "read(%s)".formatted(FAR),
+                "[1, 2, 3, 4, 5]",
+                log.read(FAR).map(Arrays::toString).orElse("nothing"));
+        expectSame("await(%s, 0 s)".formatted(2 * FAR), false, log.await(2 * FAR, Duration.ZERO));
+        expect(RECORDS, "append", 70_000, "Count each record once.");
     }
 
     private void expectSame(String call, Object expected, Object found) {

@@ -102,22 +102,22 @@ public abstract class HistogramChecks extends ObservedLogChecks {
         log.append(values(1)); // loads the classes, which would make the second append slow
         expectCount(1, "Record one duration for each call of append.");
         double before = points().stream().mapToDouble(HistogramPointData::getSum).sum();
-        step("An append has been in the inner log for a second when another thread appends.");
+        step("An append has been in the inner log for 2.2 s when another thread appends.");
         inner.duringNext(() -> {
-            take(1);
+            take(2.2); // more nanoseconds than an int holds
             meanwhile(() -> log.append(values(1)));
         });
 
         log.append(values(1));
 
         double sum = points().stream().mapToDouble(HistogramPointData::getSum).sum() - before;
-        if (sum < 0.999) {
+        if (sum < 2.199) {
             step("Both measurements together are " + text(sum) + " s.");
             throw story(
                     "A slow append was measured as a fast one.",
                     "Keep the start of an append in a local variable: threads share the fields. And"
                             + " divide all of the nanoseconds: Duration.getNano() leaves out whole"
-                            + " seconds.");
+                            + " seconds, and an int overflows.");
         }
     }
 

@@ -176,8 +176,7 @@ public abstract class ObservedLogChecks {
         } catch (TimeoutException _) {
             step("The second call waits for the first.");
             throw story(
-                    "Calls no longer run at the same time, so appends wait, and cannot share a"
-                            + " sync.",
+                    "Calls no longer run at the same time, so a slow one delays all others.",
                     "Hold no lock around the inner log. The instruments are thread-safe.");
         }
     }

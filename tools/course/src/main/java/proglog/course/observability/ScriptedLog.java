@@ -24,6 +24,11 @@ final class ScriptedLog implements Log {
     private final ListLog records = new ListLog();
     private final AtomicReference<Step> next = new AtomicReference<>(() -> {});
 
+    /// Makes the empty log a long one.
+    void lengthen() {
+        records.from(ListLog.FAR);
+    }
+
     /// Runs `step` at the start of the next call other than `end`, on its thread.
     void duringNext(Step step) {
         next.set(step);

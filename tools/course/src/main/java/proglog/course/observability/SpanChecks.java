@@ -1,5 +1,7 @@
 package proglog.course.observability;
 
+import static proglog.course.ListLog.FAR;
+
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
@@ -19,14 +21,14 @@ public abstract class SpanChecks extends ObservedLogChecks {
 
     @Test
     void anAppendIsASpanWithItsOffset() throws IOException {
-        inner.append(values(7));
+        inner.lengthen();
         Log log = observed();
 
-        step("Two records are appended at offset 7.");
+        step("Two records are appended at offset " + FAR + ".");
         during(start("request"), () -> log.append(values(2)));
 
         SpanData span = ended("append");
-        if (!Objects.equals(span.getAttributes().get(OFFSET), 7L)) {
+        if (!Objects.equals(span.getAttributes().get(OFFSET), FAR)) {
             step("The span has the attributes " + span.getAttributes() + ".");
             throw story(
                     "The span does not say where the records went.",
