@@ -70,6 +70,15 @@ final class WalkTest {
         assertThat(learn("doctor")).contains("./learn new");
 
         assertThat(walkFrom(learn("new"))).contains("main road: ", "next: ./learn exam");
+        Path project = folder.resolve("reader/my-proglog");
+        say(
+                "mvnw",
+                "-B",
+                "-q",
+                "-f",
+                project.toString(),
+                "test",
+                "-Dtest=Stage8iTest"); // as an IDE
         assertThat(walkFrom(learn("road", "full"))).contains("full road: ", "next: ./learn exam");
 
         assertThat(learn()).doesNotContainPattern("\\[#*\\.");

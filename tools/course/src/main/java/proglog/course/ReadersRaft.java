@@ -6,8 +6,8 @@ import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftServer;
 
-/// Finds the Raft of the reader's road. It looks for the second road's class by name, so that no
-/// node or test of the reader has to change.
+/// Finds the reader's Raft. It looks for the one from an empty class by its name, so that no node
+/// or test of the reader has to change.
 final class ReadersRaft {
 
     private static final String NAME = "mylog.raft.MyRaft";

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import proglog.raft.Scenes;
 
 /// What a check can know of the reader's project and machine.
 public final class Workspace {
@@ -39,8 +40,26 @@ public final class Workspace {
 
     /// Whether the reader's Raft is the one written from an empty class, as `./learn` has told this
     /// process. A program passes the system property `proglog.course.road` on to its own processes.
+    /// Maven and IDEs do not set it; there guided Raft counts if it is complete.
     public static boolean isOnSecondRoad() {
-        return "second".equals(System.getProperty("proglog.course.road"));
+        return switch (System.getProperty("proglog.course.road", "")) {
+            case "first" -> false;
+            case "second" -> true;
+            default -> !GuidedRaft.IS_WRITTEN;
+        };
+    }
+
+    private static final class GuidedRaft {
+
+        static final boolean IS_WRITTEN = playsItsLastScene();
+
+        private static boolean playsItsLastScene() {
+            try {
+                return !Scenes.of("8g").isEmpty();
+            } catch (RuntimeException _) { // a blank method throws
+                return false;
+            }
+        }
     }
 
     /// Ends the check as not run, unless this machine has what the check needs.
