@@ -52,6 +52,17 @@ final class MapTest {
         assertThat(map.withNeeds(full)).hasSameElementsAs(full);
     }
 
+    // Guided Raft has a page of its own, whose title says it.
+    @Test
+    void marksInTheLessonsWhatIsASideTrip() {
+        for (Stage stage : map.stages()) {
+            boolean isTrip = map.sideTrips().contains(map.place(stage).way());
+            assertThat(stage.remark().equals("side trip") || stage.isOfGuidedRaft())
+                    .as("whether the heading of %s ends in (side trip)", stage.name())
+                    .isEqualTo(isTrip);
+        }
+    }
+
     @Test
     void isWhatThePictureShows() throws IOException {
         Path drawn = Files.writeString(Path.of("target/map.svg"), MapPicture.of(map));
