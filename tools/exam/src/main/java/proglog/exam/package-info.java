@@ -12,7 +12,8 @@
 ///
 /// The checker is torture's, and the load is that of the benchmarks. [Story] tells what the checker
 /// finds, and also a node that ends or a cluster that stalls. `./learn` compiles the entrants, and
-/// hands their class paths over in a [Plan].
+/// hands their class paths over in a [Plan]. `ExamTest` in `tools/checks` plants each file of this
+/// module's directory `mistakes` in the model answer, and asks for its story.
 ///
 /// The design leaves out all that needs root, and that has a price:
 ///
