@@ -116,8 +116,9 @@ final class ExamTest {
         takeTheModelAnswer();
         mistake(file).in(project().files()).writeTo(project().folder());
 
-        assertThat(learn(1, "exam --no-score --seed 1"))
-                .contains(mistake(file).words(), "./learn exam --seed 1 repeats");
+        // This seed begins with the faults that these mistakes need, which saves minutes.
+        assertThat(learn(1, "exam --no-score --seed 194"))
+                .contains(mistake(file).words(), "./learn exam --seed 194 repeats");
         assertThat(project().workbook().progress().get(StageProgress.EXAM_PASSED)).isEmpty();
         assertThat(project().folder().resolve("data/exam/faults"))
                 .isDirectoryContaining("glob:**history.txt")
