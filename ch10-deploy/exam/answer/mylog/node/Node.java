@@ -34,6 +34,7 @@ public final class Node implements RunningNode {
 
     public static Node start(NodeConfig config) throws IOException {
         var builder = NettyServerBuilder.forAddress(config.rpcSocket());
+        builder.executor(Thread::startVirtualThread); // a waiting call then costs no system thread
         Log log = FileLog.open(config.folder().resolve("log"), SEGMENT_BYTES);
         Replica replica = Replica.start(impatient(config), builder, new BufferedLog(log));
         try {

@@ -25,6 +25,10 @@ record Entrant(String name, NodeProgram program, boolean usesTls) {
         return new Entrant(name, program.withSnapshotsEvery(bytes), usesTls);
     }
 
+    Entrant withFlagsOf(Path file) {
+        return new Entrant(name, program.withFlagsOf(file), usesTls);
+    }
+
     /// Loads the program's client of chapter 9 into this process.
     Function<ClientConfig, Client> clients() throws IOException {
         List<URL> places = new ArrayList<>();

@@ -83,12 +83,17 @@ record Exam(Plan plan, PrintStream out) {
             }
         }
         out.printf("%n%s%n", new Scorecard(lines).text());
+        if (plan.isQuick()) {
+            out.println("--quick measures JVMs that have not warmed up, so these figures are low");
+        }
         return true;
     }
 
     private Sitting open(Entrant entrant) throws IOException {
-        out.printf("  measuring: %s%n", entrant.name());
-        return Sitting.open(entrant, folder(entrant));
+        out.printf(
+                "  measuring: %s%s%n",
+                entrant.name(), plan.isQuick() ? "" : ", for about a minute");
+        return Sitting.open(entrant.withFlagsOf(plan.flags()), folder(entrant));
     }
 
     private Path folder(Entrant entrant) {

@@ -14,11 +14,13 @@ import proglog.course.node.NodeProgram;
 /// What `./learn exam` asks for. Immutable.
 ///
 /// @param folder takes the files of all nodes
+/// @param flags the file with the JVM flags of a production node, which all measured nodes get
 /// @param others the entrants that the scorecard shows below the reader's
 /// @param isQuick whether each fault comes once, and measurements are short
 /// @param isScored whether a scorecard follows the faults
 record Plan(
         Path folder,
+        Path flags,
         Entrant reader,
         Entrant model,
         List<Entrant> others,
@@ -44,6 +46,7 @@ record Plan(
                         paths(System.getProperty("java.class.path")), Path.of(get(plan, "acl")));
         return new Plan(
                 Path.of(get(plan, "folder")),
+                Path.of(get(plan, "flags")),
                 answer("yours", get(plan, "reader"), get(plan, "road")),
                 model,
                 Stream.concat(Stream.concat(Stream.of(model), second), Stream.of(production))

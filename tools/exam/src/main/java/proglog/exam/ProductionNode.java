@@ -24,11 +24,7 @@ record ProductionNode(Agent agent) implements RunningNode {
 
     /// @param acl the directory of the ACL
     static Entrant entrant(List<Path> classPath, Path acl) {
-        List<String> flags =
-                List.of(
-                        "-D" + ACL + "=" + acl,
-                        "--add-opens=java.base/java.util=ALL-UNNAMED", // for Kryo, in Atomix
-                        "--add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED");
+        List<String> flags = List.of("-D" + ACL + "=" + acl);
         return new Entrant(
                 "production",
                 new NodeProgram(ProductionNode.class.getName(), classPath, flags),

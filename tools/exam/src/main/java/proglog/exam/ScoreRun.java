@@ -44,8 +44,8 @@ record ScoreRun(Sitting sitting, boolean isQuick) {
         try (Writers writers = new Writers(sitting.history(), CALLERS, clients, config)) {
             double failover = failoverSeconds(writers);
             sitting.tell(CALLERS + " clients append as fast as they can");
-            var _ = rounds(writers, isQuick ? 2 : 3); // the JVMs warm up
-            List<Writers.Round> rounds = rounds(writers, isQuick ? 1 : 5);
+            var _ = rounds(writers, isQuick ? 2 : 15); // the JVMs warm up
+            List<Writers.Round> rounds = rounds(writers, isQuick ? 1 : 3);
             List<Double> millis = rounds.stream().flatMap(one -> one.millis().stream()).toList();
             return new Scorecard.Line(
                     name,

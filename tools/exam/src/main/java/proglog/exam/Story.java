@@ -31,7 +31,7 @@ record Story(List<Event> events, List<Finding> findings, List<Event> failures) {
                             """
                             A record may be acknowledged only when a majority has stored it, and a node must find all
                             that it has stored after a restart. Look at when the leader commits, who gets a vote, and
-                            which offset the state machine returns (stages 8r to 8i).\
+                            which offset the state machine returns (chapter 8).\
                             """),
                     Map.entry(
                             "no append is stored twice",

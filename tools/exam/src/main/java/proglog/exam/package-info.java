@@ -1,8 +1,9 @@
 /// `./learn exam`: judges a reader's cluster from outside, and scores it.
 ///
 /// An [Entrant] is a node's program: the reader's, the model answer, the second answer, or the
-/// production node. Each runs in three processes, as in `./learn run 10` and with the same JVM
-/// flags. A [Sitting] is one such cluster on new files, with the history of its clients.
+/// production node. Each runs in three processes, as in `./learn run 10`, and is measured with
+/// production's JVM flags. A [Sitting] is one such cluster on new files, with the history of its
+/// clients.
 ///
 /// ```text
 ///   FaultRun   the reader's nodes and clients, under a seeded schedule of faults ──▶ checked

@@ -107,6 +107,7 @@ record ExamCommand(Project project, PrintStream out) {
         ClassPath exam = built();
         Path folder = project.folder().resolve("data/exam");
         plan.setProperty("folder", folder.toString());
+        plan.setProperty("flags", flags().toString());
         plan.setProperty("acl", project.root().resolve("ch10-deploy/logs/acl").toString());
         plan.setProperty("road", project.route().flag());
         plan.setProperty("reader", project.compiled(project.library(out), chapter()).toString());
@@ -151,6 +152,10 @@ record ExamCommand(Project project, PrintStream out) {
                         .toList());
     }
 
+    private Path flags() {
+        return project.root().resolve("tools/launcher/jvm.flags");
+    }
+
     private Chapter chapter() {
         return project.workbook().course().chapter("10");
     }
@@ -178,10 +183,7 @@ record ExamCommand(Project project, PrintStream out) {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + project.root().resolve("tools/launcher/jvm.flags"),
-                                // Like the nodes: C2 would take their processors during the first
-                                // measurement, and favour the last one.
-                                "-XX:TieredStopAtLevel=1",
+                                "@" + flags(),
                                 "proglog.exam.Main",
                                 plan.toString())
                         .directory(project.folder().toFile())

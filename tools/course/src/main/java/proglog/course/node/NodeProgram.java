@@ -20,8 +20,17 @@ public record NodeProgram(String main, List<Path> classPath, List<String> flags)
 
     /// The same program, whose Raft log grows by at most `bytes` between two snapshots.
     public NodeProgram withSnapshotsEvery(long bytes) {
-        String flag = "-D" + SNAPSHOT_BYTES + "=" + bytes;
+        return with(List.of("-D" + SNAPSHOT_BYTES + "=" + bytes));
+    }
+
+    /// The same program on a JVM with the flags in `file`, and with the optimizing compiler. It
+    /// starts more slowly, and runs faster.
+    public NodeProgram withFlagsOf(Path file) {
+        return with(List.of("-XX:TieredStopAtLevel=4", "-XX:-UseSerialGC", "@" + file));
+    }
+
+    private NodeProgram with(List<String> more) {
         return new NodeProgram(
-                main, classPath, Stream.concat(flags.stream(), Stream.of(flag)).toList());
+                main, classPath, Stream.concat(flags.stream(), more.stream()).toList());
     }
 }
