@@ -11,7 +11,7 @@ import java.util.List;
 /// harm has no such cause.
 record Excerpt(Story story) {
 
-    static final int MOST_STEPS = 30;
+    private static final int MOST_STEPS = 30;
 
     private enum Weight {
         FAULT,
@@ -38,9 +38,14 @@ record Excerpt(Story story) {
         return unfolded.stream()
                 .filter(step -> all <= MOST_STEPS || weight(step).compareTo(lightest()) <= 0)
                 .sorted(Comparator.comparing(this::weight).thenComparing(Comparator.reverseOrder()))
-                .limit(story.violation().isPresent() ? MOST_STEPS : all)
+                .limit(story.violation().map(Excerpt::mostSteps).orElse(all))
                 .sorted()
                 .toList();
+    }
+
+    // The ending of a run without progress says who waits for what, so its steps matter less.
+    private static int mostSteps(PropertyViolation violation) {
+        return violation.property() == RaftProperty.RECOVERY ? MOST_STEPS * 2 / 3 : MOST_STEPS;
     }
 
     private Weight lightest() {

@@ -33,9 +33,9 @@ final class LadderTest {
 
         String drawing = Ladder.draw(story);
 
-        assertThat(drawing).contains("30 of 81 steps", "That is a majority", "In the end:");
+        assertThat(drawing).contains("20 of 81 steps", "That is a majority", "In the end:");
         assertThat(numbered(drawing))
-                .hasSize(Excerpt.MOST_STEPS)
+                .hasSize(20)
                 .last()
                 .asString()
                 .contains(" 81  ");
