@@ -84,7 +84,9 @@ record Exam(Plan plan, PrintStream out) {
         }
         out.printf("%n%s%n", new Scorecard(lines).text());
         if (plan.isQuick()) {
-            out.println("--quick measures JVMs that have not warmed up, so these figures are low");
+            out.println(
+                    "--quick measures JVMs that have not warmed up, so these figures are low, and"
+                        + " yours, the first, most of all");
         }
         return true;
     }

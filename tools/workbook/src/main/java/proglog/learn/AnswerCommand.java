@@ -63,7 +63,7 @@ record AnswerCommand(Project project, PrintStream out) {
             new ProjectUpdate(project, out).update();
         }
         ProjectFiles own = project.files();
-        ProjectFiles answered = project.answers().with(own, stages);
+        ProjectFiles answered = project.answers().with(own, stages).with(borrowed(own, stages));
         for (Stage stage : stages) {
             if (stage.task().isPresent()) {
                 Exercise exercise = stage.chapter().exercise(stage.task().get());
@@ -88,6 +88,24 @@ record AnswerCommand(Project project, PrintStream out) {
                 "your project has the model answer of stage %s now%n",
                 Stage.ids(Stage.latest(stages)));
         return new StageProgress(project, out).next();
+    }
+
+    // A class that the reader wrote in an earlier stage, and that the taken stages only use.
+    private ProjectFiles borrowed(ProjectFiles own, List<Stage> taken) {
+        Answers answers = project.answers();
+        List<Stage> owners =
+                project.stages().stream()
+                        .filter(stage -> stage.writes().isEmpty() && !stage.isOfGuidedRaft())
+                        .toList();
+        List<Chapter> replaced =
+                taken.stream().filter(owners::contains).map(Stage::chapter).toList();
+        return owners.stream()
+                .filter(stage -> !replaced.contains(stage.chapter()))
+                .filter(stage ->
+                        taken.stream().anyMatch(one -> one.chapter().equals(stage.chapter())))
+                .map(stage -> own.named(answers.isWrittenIn(stage)))
+                .reduce(ProjectFiles.NONE, ProjectFiles::with)
+                .unlike(answers.starter());
     }
 
     // The answer of a stage also answers the earlier stages in the same files.

@@ -126,8 +126,21 @@ record ExamCommand(Project project, PrintStream out) {
             project.workbook()
                     .progress()
                     .put(StageProgress.EXAM_PASSED, plan.getProperty("seed", ""));
+            nameChangedChapters();
         }
         return exitCode;
+    }
+
+    // The exam sees no missing sync, and ./learn check alone goes on with the next open stage.
+    private void nameChangedChapters() {
+        project.route().stagesIn(Route.State.CHANGED).stream()
+                .map(stage -> stage.chapter().number())
+                .distinct()
+                .forEach(number ->
+                        out.printf(
+                                "chapter %s has changed since it was green; a score counts after"
+                                    + " ./learn check %s%n",
+                                number, number));
     }
 
     private ClassPath built() {
@@ -227,7 +240,8 @@ record ExamCommand(Project project, PrintStream out) {
                         out.printf("your previous files are saved in %s%n", project.shown(kept)));
         out.println("your project has the second answer now:");
         taken.unlike(own).texts().keySet().forEach(name -> out.println("  " + name));
-        out.println("next: ./learn check, and then ./learn exam");
+        nameChangedChapters();
+        out.println("next: ./learn exam");
         return 0;
     }
 }

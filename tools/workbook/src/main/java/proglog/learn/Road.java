@@ -87,9 +87,14 @@ record Road(Route route, Progress progress) {
                 .toList();
     }
 
-    /// Notes that the reader works on `stage`.
+    /// Notes that the reader has chosen `stage`, and with it the Raft that it may be a part of.
     void goTo(Stage stage) {
         route.chooseRaft(stage);
+        stopAt(stage);
+    }
+
+    /// Notes that a check of several stages is at `stage`.
+    void stopAt(Stage stage) {
         if (has(stage)) {
             progress.put(PLACE, stage.id());
             progress.remove(DETOUR);

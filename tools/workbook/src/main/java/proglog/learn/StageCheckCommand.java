@@ -66,16 +66,17 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
     }
 
     private int run(List<Stage> stages, Stage last) {
+        addSplitOffStages(stages);
         Route route = project.route();
         Road road = route.road();
-        road.goTo(stages.getFirst());
+        road.stopAt(stages.stream().filter(road::has).findFirst().orElse(stages.getFirst()));
         TestProcess.Outcome outcome = outcome(stages, route);
         boolean isChecked = true;
         for (Stage stage : stages) {
             Findings findings = new Findings(stage, outcome);
             route.remember(stage, findings.state());
             if (findings.state() == Route.State.OPEN) {
-                road.goTo(stage);
+                road.stopAt(stage);
                 out.printf("%s: %s%n", stage.name(), stage.section().title());
                 findings.explanation().forEach(out::println);
                 outcome.printedIn()
@@ -98,6 +99,17 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         }
         new StageProgress(project, out).after(last);
         return isChecked ? 0 : 2;
+    }
+
+    // The checks of a stage that was split no longer cover the new stages, so its next result must
+    // not count for them.
+    private void addSplitOffStages(List<Stage> stages) {
+        CourseMap map = project.route().map();
+        if (project.missingStages().stream()
+                .flatMap(newer -> map.place(newer).origin().flatMap(map::stage).stream())
+                .anyMatch(stages::contains)) {
+            new ProjectUpdate(project, out).update();
+        }
     }
 
     private TestProcess.Outcome outcome(List<Stage> stages, Route route) {

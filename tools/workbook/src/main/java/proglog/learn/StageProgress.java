@@ -99,12 +99,11 @@ record StageProgress(Project project, PrintStream out) {
         sayThePlace(route, road);
         if (!road.detour().isEmpty()) {
             announce(route, road.detour().getFirst());
-            ahead.stream()
-                    .findFirst()
-                    .ifPresent(stage ->
-                            out.printf(
-                                    "  ./learn check %s returns to the %s%n",
-                                    stage.id(), road.name()));
+            String back =
+                    ahead.isEmpty()
+                            ? "road " + road.name().replace(" road", "")
+                            : "check " + ahead.getFirst().id();
+            out.printf("  ./learn %s returns to the %s%n", back, road.name());
         } else if (!ahead.isEmpty()) {
             announce(route, ahead.getFirst());
         } else {
@@ -184,8 +183,9 @@ record StageProgress(Project project, PrintStream out) {
         out.printf(
                 "next: %s, %s (about %s)%n",
                 stage.name(), stage.section().title(), route.map().time(List.of(stage)));
-        if (route.isMissing(stage)) {
-            out.println("  first  ./learn update, which adds the stage to your project");
+        if (Stage.of(stage.chapter()).stream().anyMatch(route::isMissing)) {
+            out.println(
+                    "  first  ./learn update, which adds this chapter's new files to your project");
         }
         out.printf("  read   %s%n", page(stage));
         out.printf("  write  in %s%n", String.join(", ", places));

@@ -123,6 +123,24 @@ final class RoadTest {
     }
 
     @Test
+    void showsTheWayBackFromADetourAfterTheEnd() {
+        toy.learn("solution", "3a", "8w", "8h", "--take");
+
+        assertThat(check("3b", Route.State.OPEN)).contains("./learn road main returns to the main");
+        assertThat(toy.learn("road", "main")).contains("next: ./learn exam");
+    }
+
+    @Test
+    void keepsTheReadersRaftWhileAChapterIsChecked() {
+        check("8a", Route.State.GREEN);
+        check("8r", Route.State.GREEN);
+
+        toy.learn("check", "8");
+
+        assertThat(project().route().usesOwnRaft()).isTrue();
+    }
+
+    @Test
     void keepsThePlaceOfAReaderWhoBeganWithoutAMap() {
         project().route().remember(stage("3a"), Route.State.GREEN);
         project().workbook().progress().put("stages.at", "3");

@@ -61,16 +61,27 @@ final class StagesTest {
     }
 
     @Test
-    void takesASharedClassWithEitherStage() throws IOException {
+    void takesASharedClassWithALaterStageOnlyIfItIsBlank() throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write("ch03-toy/README.md", lesson.replace("Extra.java", "Extra.java +Sum.java"));
+        toy.learn("solution", "3b", "--take");
+        assertThat(toy.read(PROJECT + SUM)).isEqualTo(ToyStages.type("Sum", 4));
 
-        for (String stage : new String[] {"3a", "3b"}) {
-            toy.write(PROJECT + SUM, "mine");
-            toy.learn("solution", stage, "--take");
+        toy.write(PROJECT + SUM, "mine");
+        toy.learn("solution", "3b", "--take");
+        assertThat(toy.read(PROJECT + SUM)).isEqualTo("mine");
 
-            assertThat(toy.read(PROJECT + SUM)).isEqualTo(ToyStages.type("Sum", 4));
-        }
+        toy.learn("solution", "3a", "--take");
+        assertThat(toy.read(PROJECT + SUM)).isEqualTo(ToyStages.type("Sum", 4));
+    }
+
+    @Test
+    void countsNoNewCheckOfAStageForThePartThatWasSplitOff() throws IOException {
+        toy.write("tools/course/map.txt", "3a 1\n3b 1 from 3a\n3c 1\n3d 1\n");
+        Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3bTest.java"));
+        toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
+
+        assertThat(toy.learn("check", "3a")).contains("green: stage 3a", "next: stage 3b");
     }
 
     @Test
