@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
 /// The variables that the kubelet gives the container of one pod. The constructor throws a [Story]
