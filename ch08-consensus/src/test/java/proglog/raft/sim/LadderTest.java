@@ -34,11 +34,7 @@ final class LadderTest {
         String drawing = Ladder.draw(story);
 
         assertThat(drawing).contains("20 of 81 steps", "That is a majority", "In the end:");
-        assertThat(numbered(drawing))
-                .hasSize(20)
-                .last()
-                .asString()
-                .contains(" 81  ");
+        assertThat(numbered(drawing)).hasSize(20).last().asString().contains(" 81  ");
     }
 
     private static List<String> numbered(String drawing) {

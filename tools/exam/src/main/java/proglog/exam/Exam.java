@@ -86,7 +86,7 @@ record Exam(Plan plan, PrintStream out) {
         if (plan.isQuick()) {
             out.println(
                     "--quick measures JVMs that have not warmed up, so these figures are low, and"
-                        + " yours, the first, most of all");
+                            + " yours, the first, most of all");
         }
         return true;
     }

@@ -104,6 +104,13 @@ record Answers(Course course) {
                 : stage.writes().stream().map(place -> inProject(place, folder)).toList();
     }
 
+    /// Where the reader writes for `stage`. A chapter with a proto file begins with that file.
+    List<String> shownPlaces(Stage stage) {
+        boolean isProto =
+                hasProto(stage.chapter()) && Stage.of(stage.chapter()).indexOf(stage) == 0;
+        return isProto ? List.of(PROTO + "log.proto") : places(stage);
+    }
+
     private static String inProject(String place, String packageFolder) {
         String name = place.startsWith(SHARED) ? place.substring(SHARED.length()) : place;
         return name.matches("\\w+\\.java") ? packageFolder + name : name;

@@ -139,7 +139,7 @@ record ExamCommand(Project project, PrintStream out) {
                 .forEach(number ->
                         out.printf(
                                 "chapter %s has changed since it was green; a score counts after"
-                                    + " ./learn check %s%n",
+                                        + " ./learn check %s%n",
                                 number, number));
     }
 

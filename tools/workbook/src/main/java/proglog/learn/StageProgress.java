@@ -128,6 +128,11 @@ record StageProgress(Project project, PrintStream out) {
                 stages.size(),
                 open.isEmpty() ? "" : ", about %s to go".formatted(route.map().time(open)),
                 bars);
+        if (bars.contains("?")) {
+            out.println(
+                    "  ? was green before your latest changes, and is checked again with the"
+                            + " chapter's last stage");
+        }
     }
 
     private void atTheEnd(Route route, Road road) {
@@ -161,7 +166,9 @@ record StageProgress(Project project, PrintStream out) {
                 boolean beginsHere =
                         route.map().needs(stage).contains(done)
                                 && !route.map().place(done).way().equals(trip);
-                if (beginsHere && route.isOpen(stage) && !road.has(stage)) {
+                boolean isFirst =
+                        of(stage.chapter(), route.map().on(trip)).getFirst().equals(stage);
+                if (beginsHere && isFirst && route.isOpen(stage) && !road.has(stage)) {
                     out.printf(
                             "side trip: %s, %s, in %s%n",
                             stage.name(), stage.section().title(), page(stage));
@@ -177,7 +184,7 @@ record StageProgress(Project project, PrintStream out) {
 
     private void announce(Route route, Stage stage) {
         List<String> places =
-                project.answers().places(stage).stream()
+                project.answers().shownPlaces(stage).stream()
                         .map(place -> project.shown(project.folder().resolve(place)).toString())
                         .toList();
         out.printf(
