@@ -59,9 +59,7 @@ record AnswerCommand(Project project, PrintStream out) {
 
     /// The answers of `stages` in the place of the files that they are written in.
     int take(List<Stage> stages) {
-        if (!project.required().missingStages().isEmpty()) { // an answer may use any starter
-            new ProjectUpdate(project, out).update();
-        }
+        new ProjectUpdate(project.required(), out).prepareForAnAnswer();
         ProjectFiles own = project.files();
         ProjectFiles answered = project.answers().with(own, stages).with(borrowed(own, stages));
         for (Stage stage : stages) {

@@ -87,13 +87,10 @@ record CourseMap(List<Stage> stages, Map<String, Place> places) {
 
     /// `some` stages and all that they need, directly or not, in the order of the course.
     List<Stage> withNeeds(List<Stage> some) {
+        List<Stage> needed = some.stream().flatMap(stage -> needs(stage).stream()).toList();
         List<Stage> more =
                 stages.stream()
-                        .filter(stage ->
-                                some.contains(stage)
-                                        || some.stream()
-                                                .anyMatch(one ->
-                                                        place(one).needs().contains(stage.id())))
+                        .filter(stage -> some.contains(stage) || needed.contains(stage))
                         .toList();
         return more.equals(some) ? more : withNeeds(more);
     }

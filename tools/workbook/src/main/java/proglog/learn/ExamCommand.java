@@ -227,9 +227,7 @@ record ExamCommand(Project project, PrintStream out) {
     }
 
     private int take() {
-        if (!project.required().missingStages().isEmpty()) { // an answer may use any starter
-            new ProjectUpdate(project, out).update();
-        }
+        new ProjectUpdate(project.required(), out).prepareForAnAnswer();
         ProjectFiles own = project.files();
         // The second answer's Node calls members of these two that their starters lack.
         ProjectFiles parts =

@@ -28,6 +28,13 @@ record ProjectUpdate(Project project, PrintStream out) {
         add(project.answers().starter().named(this::isMissing));
     }
 
+    /// Updates a project that lacks a stage, because an answer may use any starter.
+    void prepareForAnAnswer() {
+        if (!project.missingStages().isEmpty()) {
+            update();
+        }
+    }
+
     /// Brings a project that exists up to date, and says what it has added.
     void update() {
         Route before = project.route();
