@@ -68,8 +68,8 @@ final class RebalanceCommand extends ClientCommand {
             paramLabel = "<bytes>",
             description =
                     "Bytes to move per second, on average: each move delays the next one by its"
-                            + " size. Only the nodes' catch-up-rate limits a single copy, while"
-                            + " clients append, and not if it is a snapshot. Default: 50MiB.")
+                            + " size. While clients append, the nodes' catch-up-rate also limits"
+                            + " each single copy. Default: 50MiB.")
     private String rate = "50MiB";
 
     @Option(
@@ -163,9 +163,7 @@ final class RebalanceCommand extends ClientCommand {
         say("");
         say(remainder(plan));
         if (plan.getMovesCount() > 0) {
-            say(
-                    "throttle: %s/s on average; only catch-up-rate limits a single copy (see --help)"
-                            .formatted(LogTables.size(bytesPerSecond)));
+            say("throttle: %s/s on average".formatted(LogTables.size(bytesPerSecond)));
         }
         RebalanceWarnings warnings = new RebalanceWarnings(plan);
         warnings.shortfalls().forEach(this::note);

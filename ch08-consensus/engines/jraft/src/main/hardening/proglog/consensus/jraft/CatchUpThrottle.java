@@ -1,14 +1,17 @@
 package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
+import com.google.protobuf.Message;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// A token bucket that throttles follower catch-up while appends are in progress. Thread-safe.
 ///
-/// Catch-up needs the same disks and processors as appends. While there are appends, followers
-/// catch up with a fixed rate and twice the bytes of the appends, so always faster than the log
-/// grows. Without appends there is no limit. Times are those of [System#nanoTime].
+/// Catch-up needs the same disks and processors as appends. While there are appends, followers get
+/// entries and snapshots at a fixed rate and twice the bytes of the appends, so always faster than
+/// the log grows. Without appends there is no limit. Times are those of [System#nanoTime].
 final class CatchUpThrottle {
 
     /// How many bytes are sent before the throttle takes effect.
@@ -41,7 +44,27 @@ final class CatchUpThrottle {
     long pauseAfter(AppendEntriesRequest request, long now) {
         long last = request.getPrevLogIndex() + request.getEntriesCount();
         boolean isUrgent = request.getCommittedIndex() < last;
-        long bytes = request.getData().size();
+        return charge(request.getData().size(), isUrgent, now);
+    }
+
+    /// Like `respond`, but a piece of a snapshot first waits for its turn. The follower asks for
+    /// one piece at a time.
+    Consumer<Message> delayingSnapshots(Consumer<Message> respond) {
+        return response -> {
+            long pause =
+                    response instanceof GetFileResponse piece
+                            ? charge(piece.getData().size(), false, System.nanoTime())
+                            : 0;
+            if (pause == 0) {
+                respond.accept(response);
+            } else {
+                SharedTimer.after(
+                        () -> GroupThreads.BLOCKING.execute(() -> respond.accept(response)), pause);
+            }
+        };
+    }
+
+    private long charge(long bytes, boolean isUrgent, long now) {
         long nanos = nanos(isUrgent ? -SHARE * bytes : bytes);
         lock.lock();
         try {

@@ -117,7 +117,8 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
             return;
         }
         Executor executor = Objects.requireNonNullElse(processor.executor(), GroupThreads.BLOCKING);
-        RpcContext context = new Responder(respond, Optional.empty());
+        RpcContext context =
+                new Responder(resources.throttle().delayingSnapshots(respond), Optional.empty());
         refusal(request.message())
                 .or(() -> overload(heartbeats))
                 .ifPresentOrElse(

@@ -6,7 +6,13 @@ import static org.assertj.core.data.Percentage.withPercentage;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +23,11 @@ final class CatchUpThrottleTest {
     private static final long RATE = 105 * MB;
     private static final long MB_NANOS = MB * 1_000L * MB / RATE;
     private static final int COMMITTED = 100;
+    private static final Message PIECE =
+            GetFileResponse.newBuilder()
+                    .setEof(false)
+                    .setData(ByteString.copyFrom(new byte[MB]))
+                    .build();
 
     private final CatchUpThrottle throttle = new CatchUpThrottle(RATE, START);
 
@@ -111,6 +122,34 @@ final class CatchUpThrottleTest {
         }
 
         assertThat(pause(late(2 * MB), later)).isPositive();
+    }
+
+    @Test
+    void sendsASnapshotAtOnceWithoutAppends() {
+        List<Message> sent = new ArrayList<>();
+        var idle = new CatchUpThrottle(RATE, System.nanoTime());
+
+        for (int i = 0; i < 100; i++) {
+            idle.delayingSnapshots(sent::add).accept(PIECE);
+        }
+
+        assertThat(sent).hasSize(100);
+    }
+
+    @Test
+    void delaysAPieceOfASnapshotDuringAppendsButNoOtherResponse() {
+        long anHourAhead = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+        var busy = new CatchUpThrottle(RATE, anHourAhead);
+        busy.pauseAfter(append(0), anHourAhead);
+        var vote = new CompletableFuture<Thread>();
+        var piece = new CompletableFuture<Thread>();
+
+        busy.delayingSnapshots(_ -> piece.complete(Thread.currentThread())).accept(PIECE);
+        busy.delayingSnapshots(_ -> vote.complete(Thread.currentThread()))
+                .accept(RequestVoteResponse.getDefaultInstance());
+
+        assertThat(vote).isCompletedWithValue(Thread.currentThread());
+        assertThat(piece.join()).isNotSameAs(Thread.currentThread());
     }
 
     private long pause(AppendEntriesRequest request, long now) {
