@@ -18,7 +18,9 @@ record RebalanceWarnings(RebalanceResponse plan) {
         List<String> all = new ArrayList<>();
         for (Node node : plan.getNodesList()) {
             if (node.getLacksRoom()) {
-                all.add("the disk of %s has no room for its share".formatted(node.getName()));
+                all.add(
+                        "%s has no room for its share; free its disk, or raise its max-log-copies"
+                                .formatted(node.getName()));
             }
         }
         if (plan.getLackingZonesCount() > 0) {

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import proglog.named.MinCostFlow.Edge;
 import proglog.named.MinCostFlow.Vertex;
 import proglog.named.v1.RebalanceResponse.Move;
@@ -32,7 +34,8 @@ import proglog.named.v1.RebalanceResponse.Move;
 ///
 /// @param replicas the nodes of each log, the preferred leader first
 /// @param moves what leads there
-/// @param lackingRoom the nodes that would get other replicas if their disks had room
+/// @param lackingRoom the nodes whose disk or limit keeps them below their share, and the nodes
+///   that stay above their limit
 /// @param lackingZones the logs that would be in more zones if the nodes there had room
 record BalancePlan(
         Map<String, List<String>> replicas,
@@ -89,29 +92,76 @@ record BalancePlan(
             int restricted = fitting.size();
             nodes.forEach(node -> restrict(node, placed, fitting));
             if (fitting.size() == restricted) {
-                return withLeaders(nodes, logs, placed, fitting.keySet());
+                Set<String> full = lackingRoom(nodes, logs, placed, fitting.keySet());
+                return withLeaders(nodes, logs, placed, full);
             }
         }
     }
 
+    // The node may get any of the logs that fit together: first the planned ones, then the others,
+    // and small ones before large ones.
     private static void restrict(
             Node node, Map<Log, List<Node>> placed, Map<String, Set<Log>> fitting) {
-        List<Log> arriving =
+        Predicate<Log> isPlanned = log -> placed.getOrDefault(log, List.of()).contains(node);
+        List<Log> absent =
                 placed.keySet().stream()
                         .filter(log -> !log.replicas().contains(node.name()))
-                        .filter(log -> placed.getOrDefault(log, List.of()).contains(node))
+                        .sorted(
+                                Comparator.comparing((Log log) -> !isPlanned.test(log))
+                                        .thenComparingLong(Log::bytes))
                         .toList();
         Set<Log> fit = new HashSet<>();
         long left = node.spareBytes();
-        for (Log log : arriving) {
+        for (Log log : absent) {
             if (log.bytes() + EMPTY_REPLICA_BYTES <= left) {
                 left -= log.bytes() + EMPTY_REPLICA_BYTES;
                 fit.add(log);
             }
         }
-        if (fit.size() < arriving.size()) {
+        if (!absent.stream().filter(isPlanned).allMatch(fit::contains)) {
             fitting.put(node.name(), fit);
         }
+    }
+
+    // Compares the plan with the plan for nodes without limits. An equally even plan lacks nothing.
+    private static Set<String> lackingRoom(
+            List<Node> nodes, List<Log> logs, Map<Log, List<Node>> placed, Set<String> restricted) {
+        List<Node> full =
+                nodes.stream()
+                        .filter(node -> node.limit() > 0)
+                        .filter(node ->
+                                restricted.contains(node.name())
+                                        || count(placed, node.name()) >= node.limit())
+                        .toList();
+        if (full.isEmpty()) {
+            return Set.of();
+        }
+        List<Node> unlimited =
+                nodes.stream()
+                        .filter(node -> node.limit() > 0)
+                        .map(node -> new Node(node.name(), node.zone(), logs.size(), 0))
+                        .toList();
+        var ideal = assign(unlimited, logs, (_, _) -> true, Log::replicas, Node::limit);
+        boolean isAsEven = counts(nodes, placed).equals(counts(nodes, ideal));
+        return full.stream()
+                .filter(node -> {
+                    long planned = count(placed, node.name());
+                    return planned > node.limit()
+                            || (!isAsEven && planned < count(ideal, node.name()));
+                })
+                .map(Node::name)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<Long> counts(List<Node> nodes, Map<Log, List<Node>> placed) {
+        return nodes.stream().map(node -> count(placed, node.name())).sorted().toList();
+    }
+
+    private static long count(Map<Log, List<Node>> placed, String name) {
+        return placed.values().stream()
+                .flatMap(List::stream)
+                .filter(node -> node.name().equals(name))
+                .count();
     }
 
     private static BalancePlan withLeaders(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.named.BalancePlan.Log;
 import proglog.named.BalancePlan.Node;
@@ -244,6 +245,42 @@ final class BalancePlanTest {
 
         assertThat(plan().moves()).isEmpty();
         assertThat(plan().lackingRoom()).containsExactly("full");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void givesANodeSmallLogsInPlaceOfOneThatDoesNotFit(int large) {
+        addNodes("---");
+        for (int i = 0; i < 25; i++) {
+            logs.add(new Log("t" + i, i == large ? 500 * MIB : 0, List.of("n0", "n1", "n2")));
+        }
+        nodes.add(new Node("small", "", 256, 100 * MIB));
+
+        BalancePlan plan = plan();
+
+        assertThat(spread(plan.replicas().values(), _ -> true)).isOne();
+        assertThat(plan.lackingRoom()).isEmpty();
+    }
+
+    // Of 75 replicas, each of four nodes should have 18 or 19.
+    @ParameterizedTest
+    @CsvSource({"17, true", "18, false", "19, false"})
+    void namesANodeWhoseLimitIsBelowItsShare(int limit, boolean isNamed) {
+        addNodes("---");
+        IntStream.range(0, 25)
+                .forEach(i -> logs.add(new Log("t" + i, 0, List.of("n0", "n1", "n2"))));
+        nodes.add(new Node("limited", "", limit, PLENTY));
+
+        assertThat(plan().lackingRoom()).isEqualTo(isNamed ? Set.of("limited") : Set.of());
+    }
+
+    @Test
+    void namesANodeThatStaysAboveItsLimit() {
+        addNodes("--");
+        nodes.add(new Node("n2", "", 1, PLENTY));
+        addTopics(new Random(1), 4, 4);
+
+        assertThat(plan().lackingRoom()).containsExactly("n2");
     }
 
     @Test
