@@ -203,7 +203,10 @@ final class RebalanceCommand extends ClientCommand {
                     return now;
                 }
                 step = Step.STEP_NEXT;
-                progress.see(left(now), now.getLag(), now.hasBegun() || isThrottled);
+                progress.see(left(now), now.getLag(), now.hasBegun());
+                if (isThrottled) {
+                    progress.throttled();
+                }
                 progress.explain(now.getObstacle(), remainder(now));
                 if (now.hasBegun()) {
                     Move move = now.getBegun();

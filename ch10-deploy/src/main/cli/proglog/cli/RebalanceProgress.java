@@ -27,7 +27,7 @@ final class RebalanceProgress {
     ///
     /// @param left the steps that remain
     /// @param lag the records that new replicas lack
-    /// @param isFresh whether a move has just begun, or the throttle delays the next one
+    /// @param isFresh whether a move has just begun
     void see(long left, long lag, boolean isFresh) {
         if (isFresh || left < leastLeft || (left == leastLeft && lag < leastLag)) {
             leastLeft = left;
@@ -35,6 +35,11 @@ final class RebalanceProgress {
             stalled = Deadline.after(COPYING);
             blocked = Deadline.after(timeout);
         }
+    }
+
+    /// The throttle delays the next move. That is no stall, but it does not excuse an obstacle.
+    void throttled() {
+        stalled = Deadline.after(COPYING);
     }
 
     /// @param obstacle what keeps the rebalance from going on; empty if nothing does

@@ -181,7 +181,7 @@ final class Rebalance {
                         .addAllMoves(plan.moves())
                         .addAllMoving(moving().stream().map(LogInfo::getName).toList())
                         .setLeaderChanges((int) logs.stream().filter(this::lacksLeader).count())
-                        .setLag(moving().stream().mapToLong(Rebalance::lag).sum())
+                        .setLag(logs.stream().mapToLong(Rebalance::lag).sum())
                         .addAllLackingZones(plan.lackingZones())
                         .setObstacle(obstacle());
         nodes().forEach(node -> response.addNodes(describe(node)));
@@ -215,7 +215,7 @@ final class Rebalance {
 
     // The trouble of the first log that is waited for.
     private String obstacle() {
-        if (moving().stream().anyMatch(this::isCopying)
+        if (logs.stream().anyMatch(this::isCopying)
                 || (moving().isEmpty() && next(1).isPresent())) {
             return "";
         }

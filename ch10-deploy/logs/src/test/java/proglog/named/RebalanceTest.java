@@ -135,6 +135,17 @@ final class RebalanceTest {
     }
 
     @Test
+    void aReplicaThatIsRebuiltIsProgressAndNoObstacle() {
+        for (LogState log : List.copyOf(all.getLogsMap().values())) {
+            put(Assignments.with(log, "c", copy -> copy.setPhase(Phase.PHASE_JOINING)));
+        }
+        lagging.add("c");
+
+        assertThat(rebalance().describe().getObstacle()).isEmpty();
+        assertThat(rebalance().describe().getLag()).isEqualTo(4 * 8);
+    }
+
+    @Test
     void waitsForATargetThatHasDiedUnlessItIsGivenUp() {
         Move move = begin(rebalance(), 1);
         nodes.remove("d");
