@@ -2,6 +2,7 @@ package proglog.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,9 +47,16 @@ final class PasswordInput {
     }
 
     // Editors and shells add a byte-order mark and a line's end. Spaces belong to the password.
+    // The input may stay open after the line, as under ssh. More text that has arrived with the
+    // line makes the password invalid.
     private static String line(InputStream in) throws IOException {
-        return new String(in.readNBytes(8 * UsersFile.PASSWORD_BYTES), UTF_8)
-                .replaceFirst("\\A\uFEFF", "")
-                .replaceFirst("\\r?\\n\\z", "");
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (int next; bytes.size() < 8 * UsersFile.PASSWORD_BYTES && (next = in.read()) >= 0; ) {
+            bytes.write(next);
+            if (next == '\n' && in.available() == 0) {
+                break;
+            }
+        }
+        return bytes.toString(UTF_8).replaceFirst("\\A\uFEFF", "").replaceFirst("\\r?\\n\\z", "");
     }
 }

@@ -141,6 +141,7 @@ final class UserCommand {
         }
 
         UnaryOperator<UsersFile> newPassword() throws IOException {
+            WaitNotice.end();
             String password = PasswordInput.read(name, context().terminal().in());
             return users -> users.with(name, password);
         }

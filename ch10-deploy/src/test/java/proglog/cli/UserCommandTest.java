@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -113,6 +115,16 @@ final class UserCommandTest {
     void takesThePasswordWithoutWhatEditorsAdd(String input) throws IOException {
         assertThat(PasswordInput.read("ann", new ByteArrayInputStream(input.getBytes(UTF_8))))
                 .isEqualTo(" pën ");
+    }
+
+    @Test
+    void takesALineFromInputThatStaysOpen() throws IOException {
+        try (PipedOutputStream typed = new PipedOutputStream();
+                PipedInputStream in = new PipedInputStream(typed)) {
+            typed.write("pencil\n".getBytes(UTF_8));
+
+            assertThat(PasswordInput.read("ann", in)).isEqualTo("pencil");
+        }
     }
 
     @Test
