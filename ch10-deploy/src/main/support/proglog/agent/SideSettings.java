@@ -2,8 +2,11 @@ package proglog.agent;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.HostPort;
 import proglog.consensus.EngineKind;
 import proglog.kafka.KafkaConfig;
@@ -12,6 +15,8 @@ import proglog.observability.TelemetryConfig;
 
 /// Reads the settings of what a node can do without: telemetry, and the port for Kafka's clients.
 final class SideSettings {
+
+    private static final Logger logger = LoggerFactory.getLogger(SideSettings.class);
 
     private SideSettings() {}
 
@@ -50,12 +55,19 @@ final class SideSettings {
                                 : HostPort.parse(advertised),
                         isPlaintext,
                         SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
-                        Optional.of(usersFile(settings))));
+                        Optional.of(usersFile(settings, isPlaintext))));
     }
 
-    private static Path usersFile(Configuration settings) {
-        return settings.text(Setting.USERS_FILE).isBlank()
-                ? settings.path(Setting.ACL_POLICY_FILE).resolveSibling(UsersFile.NAME)
-                : settings.path(Setting.USERS_FILE);
+    private static Path usersFile(Configuration settings, boolean isPlaintext) {
+        if (settings.text(Setting.USERS_FILE).isBlank()) {
+            return settings.path(Setting.ACL_POLICY_FILE).resolveSibling(UsersFile.NAME);
+        }
+        Path file = settings.path(Setting.USERS_FILE);
+        if (isPlaintext) {
+            logger.warn("users-file has no effect with kafka-plaintext: passwords need TLS");
+        } else if (Files.notExists(file)) {
+            logger.warn("the users-file {} does not exist; passwords are off until it does", file);
+        }
+        return file;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.LoggedLines;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.EngineKind;
 
@@ -87,6 +88,20 @@ final class AgentConfigTest {
         assertThatThrownBy(() -> config(Map.of(setting, value)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage("%s is '%s' (--%s), %s", setting.key(), value, setting.key(), expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, mistyped.scram does not exist", "true, passwords need TLS"})
+    void warnsOfAUsersFileThatHasNoEffect(String plaintext, String warning) throws IOException {
+        try (LoggedLines logged = LoggedLines.allOf(SideSettings.class)) {
+            config(
+                    Map.of(
+                            Setting.KAFKA_PORT, "9092",
+                            Setting.KAFKA_PLAINTEXT, plaintext,
+                            Setting.USERS_FILE, "mistyped.scram"));
+
+            assertThat(logged.lines()).anyMatch(line -> line.contains(warning));
+        }
     }
 
     private static AgentConfig config(Map<Setting, String> flags) throws IOException {
