@@ -100,10 +100,7 @@ class ServerOptions implements LogConnection.Options {
 
     private String defaultTarget(List<LocalNode> local) {
         return local.isEmpty()
-                ? LocalNode.HOST
-                        + ":"
-                        + context.variable("PROGLOG_PORT")
-                                .orElse(String.valueOf(ClusterPlan.DEFAULT_PORT))
+                ? LocalNode.HOST + ":" + context.defaultPort()
                 : Target.CLUSTER_SCHEME
                         + local.stream().map(LocalNode::address).collect(Collectors.joining(","));
     }

@@ -15,6 +15,7 @@ import proglog.LogUnavailableException;
 import proglog.loadbalance.Logs;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogInfo;
+import proglog.v1.Server;
 
 /// `proglog topic`: the commands that act on all partitions of a topic. They take the options of
 /// `rpk topic` and `kafka-topics`, and make the same calls as `proglog log`.
@@ -111,11 +112,12 @@ final class TopicCommands {
                         "the replication factor is %s, must be 1 or more".formatted(replicas));
             }
             try {
-                int nodes = ServersCommand.servers(cluster.channel()).size();
-                if (replicas > nodes) {
+                List<Server> nodes = ServersCommand.servers(cluster.channel());
+                boolean isDev = nodes.stream().allMatch(one -> one.getId().equals(DevCommand.NODE));
+                if (replicas > nodes.size() && !isDev) {
                     throw new IllegalArgumentException(
                             "the replication factor %s exceeds the number of nodes, which is %s; leave it out"
-                                    .formatted(replicas, nodes));
+                                    .formatted(replicas, nodes.size()));
                 }
             } catch (StatusRuntimeException failure) {
                 // A client that may not list the nodes learns the factor after the creation.

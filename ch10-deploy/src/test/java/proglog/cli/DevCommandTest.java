@@ -134,6 +134,8 @@ final class DevCommandTest {
         }
         assertThat(cli.run("consume", "--topic", "orders").records()).isEqualTo("pen\nink\n");
         assertThat(cli.run("topic", "list").printed()).contains("orders", "thrice");
+        assertThat(cli.run("topic", "create", "returns", "-r", "3").printed())
+                .contains("for 'returns' it is 1, not 3");
         assertThat(cli.run("groups").printed()).contains("billing");
         assertThat(cli.run("topic", "grow", "thrice", "--partitions", "3").exitCode()).isZero();
         assertThat(cli.run("groups", "billing", "--delete", "--yes").exitCode()).isZero();
