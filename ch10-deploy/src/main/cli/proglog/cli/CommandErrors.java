@@ -48,7 +48,11 @@ final class CommandErrors implements IExecutionExceptionHandler, IParameterExcep
                 ConnectionAdvice.addTo(
                         TIMEOUT.matcher(StartFailure.reason(known))
                                 .replaceFirst("the server did not respond in time"));
-        command.getErr().println("proglog: " + VisibleText.line(reason));
+        String hint =
+                KafkaOptions.hintForFailure(reason, command.getCommandSpec())
+                        .map(advice -> "; " + advice)
+                        .orElse("");
+        command.getErr().println("proglog: " + VisibleText.line(reason + hint));
         return LogClient.exitCode(
                 known instanceof LostPositionException lost ? lost.reason() : known);
     }

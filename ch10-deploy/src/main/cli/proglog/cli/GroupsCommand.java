@@ -52,7 +52,7 @@ final class GroupsCommand extends ClientCommand {
     private static final Set<String> VERBS = Set.of("describe", "delete", "offset-delete");
 
     @Parameters(
-            arity = "0..2",
+            arity = "0..*",
             paramLabel = "[<group>]",
             hideParamSyntax = true,
             description = "One group. Default: all. As in rpk, describe or delete may precede it.")
@@ -86,13 +86,27 @@ final class GroupsCommand extends ClientCommand {
     }
 
     @Override
+    public Integer call() throws IOException {
+        if (words.size() > 1 && words.getFirst().equals("seek")) {
+            throw new IllegalArgumentException(
+                    "to seek, name the group and --topic, and use --reset with first, next, an"
+                            + " offset or a time");
+        }
+        List<String> names =
+                words.size() > 1 && VERBS.contains(words.getFirst())
+                        ? words.subList(1, words.size())
+                        : words;
+        if (names.size() > 1) {
+            throw new IllegalArgumentException(
+                    "name one group at a time, not '%s'".formatted(String.join("' and '", names)));
+        }
+        return super.call();
+    }
+
+    @Override
     int run(ClusterConnection cluster) throws IOException {
         Logs logs = cluster.cluster().logs();
         String verb = words.size() == 2 ? words.getFirst() : "describe";
-        if (!VERBS.contains(verb)) {
-            throw new IllegalArgumentException(
-                    "name one group, not '%s' and '%s'".formatted(verb, words.getLast()));
-        }
         Optional<String> name = words.reversed().stream().findFirst();
         boolean isDeletion = deletes || deletesOffsets || !verb.equals("describe");
         if (isDeletion && (name.isEmpty() || place.isPresent())) {

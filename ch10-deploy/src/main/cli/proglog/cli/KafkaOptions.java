@@ -1,7 +1,9 @@
 package proglog.cli;
 
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
+import proglog.named.Topics;
 
 /// What takes the place of the options of Kafka's tools.
 final class KafkaOptions {
@@ -18,6 +20,7 @@ final class KafkaOptions {
                                     option.equals("--exclude-internal")
                                             ? "proglog topic list shows no internal topics"
                                             : "";
+                            case "proglog" -> ofCommands(option);
                             case "topic" -> ofActions(option);
                             case "produce", "consume", "offsets" -> ofRecords(option, command);
                             case "groups", "positions" -> ofGroups(option);
@@ -31,6 +34,21 @@ final class KafkaOptions {
     static Optional<String> hintForArgument(String argument, CommandSpec command) {
         return command.optionsMap().containsKey("--topic")
                 ? Optional.of("for a topic, use --topic " + argument)
+                : Optional.empty();
+    }
+
+    /// Advice for a user whose `command` has failed for `reason`: `rpk` takes a topic where
+    /// `produce` takes a file.
+    static Optional<String> hintForFailure(String reason, CommandSpec command) {
+        if (!command.name().equals("produce")
+                || !command.findOption("--topic").originalStringValues().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> files = command.positionalParameters().getFirst().originalStringValues();
+        return files.size() == 1
+                        && Topics.isName(files.getFirst())
+                        && reason.equals("no file " + files.getFirst())
+                ? hintForArgument(files.getFirst(), command)
                 : Optional.empty();
     }
 
@@ -60,8 +78,20 @@ final class KafkaOptions {
                     command.name().equals("configure")
                             ? "to add partitions: proglog topic grow <name> --partitions <total>"
                             : "";
+            case "--append", "--subtract" -> "give the whole new value of the setting";
             case "--replica-assignment" ->
                     "the cluster places the replicas, and proglog log move moves one";
+            default -> "";
+        };
+    }
+
+    private static String ofCommands(String word) {
+        return switch (word) {
+            case "acl", "acls" ->
+                    "permissions are lines of the ACL's policy.csv, which the nodes reload; proglog"
+                            + " user manages passwords";
+            case "cluster", "brokers" ->
+                    "proglog servers lists the nodes, and proglog rebalance spreads the partitions";
             default -> "";
         };
     }

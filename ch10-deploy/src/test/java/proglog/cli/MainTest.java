@@ -81,6 +81,10 @@ final class MainTest {
                     produce -k 4711 | with -K : the line 4711:ink has the key 4711
                     topic list -X brokers=localhost | rpc-port, such as 127.0.0.1:8400
                     topic list --exclude-internal | shows no internal topics
+                    group seek billing | use --reset with first, next, an offset or a time
+                    group delete a b | name one group at a time, not 'a' and 'b'
+                    acl list | proglog user manages passwords
+                    cluster info | proglog rebalance spreads the partitions
                     group seek billing --to start | a time; it takes effect at once
                     """)
     void suggestsOnlyWhatIsRelated(String command, String ending) {

@@ -50,6 +50,12 @@ final class SingleServerTest {
     }
 
     @Test
+    void suggestsThatALoneMissingFileIsATopic() {
+        assertThat(produce("orders").printed())
+                .isEqualTo("proglog: no file orders; for a topic, use --topic orders\n");
+    }
+
+    @Test
     void sendsNothingWhenAFileIsMissing() throws IOException {
         Path first = Files.writeString(folder.resolve("first"), "a\n");
 
