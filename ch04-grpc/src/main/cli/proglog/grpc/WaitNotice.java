@@ -146,7 +146,12 @@ public final class WaitNotice {
 
     private String why(Deadline deadline) {
         String found = state.apply(deadline);
-        return found.isEmpty() && !isConnected() ? "there is no connection to " + address : found;
+        if (!found.isEmpty() || isConnected()) {
+            return found;
+        }
+        return channel.orElseThrow().getState(false) == ConnectivityState.TRANSIENT_FAILURE
+                ? "there is no connection to " + address
+                : "still connecting";
     }
 
     // The present wait, if it continues `first`.

@@ -1,9 +1,16 @@
 package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +58,27 @@ final class WaitNoticeTest {
                 });
 
         assertThat(lines).noneMatch(line -> line.contains("the first"));
+    }
+
+    @Test
+    void tellsASlowConnectionFromOneThatHasFailed() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            String address = "127.0.0.1:" + silent.getLocalPort();
+            ManagedChannel channel =
+                    Grpc.newChannelBuilder(address, InsecureChannelCredentials.create()).build();
+            try {
+                notices(() -> {
+                    channel.getState(true);
+                    WaitNotice.waitFor(address, channel);
+                    awaitNotice("still connecting");
+                    assertThat(said.toString()).doesNotContain("no connection");
+                    assertThatNoException().isThrownBy(silent::close);
+                    awaitNotice("there is no connection to " + address);
+                });
+            } finally {
+                channel.shutdownNow();
+            }
+        }
     }
 
     private void awaitNotice(String text) {
