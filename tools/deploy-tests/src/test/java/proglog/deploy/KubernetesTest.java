@@ -2,8 +2,11 @@ package proglog.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -197,6 +200,42 @@ final class KubernetesTest {
                     """
                             .formatted(chart.directory(), Chart.NAMESPACE, Chart.NAMESPACE));
         }
+    }
+
+    /// The commands are those of `docs/kubernetes.md`.
+    @Test
+    void aKafkaClientLogsInWithAPasswordAndSeesTheZones(@TempDir Path scratch) throws IOException {
+        release.upgrade("'podZones={b,a,c}'");
+        String prepare =
+                "cd %s; ln -sf %s .; ./proglog() { echo $password | %s/proglog \"$@\"; }; password="
+                        .formatted(scratch, Repository.CHAPTER, Repository.ROOT);
+        String add = DocumentedCommands.in("docs/kubernetes.md", "user add billing");
+        kubernetes.run(prepare + "pen" + add);
+        List<Pod> pods = release.awaitReady(3);
+
+        assertThat(logIn(pods, "pen"))
+                .contains(
+                        "proglog-0." + DOMAIN + " is in b",
+                        "proglog-1." + DOMAIN + " is in a",
+                        "proglog-2." + DOMAIN + " is in c");
+
+        // A change of a pod makes the kubelet update its volumes now, instead of within a minute.
+        kubernetes.run(
+                prepare
+                        + "ink"
+                        + add.replace("user add", "user passwd").replaceFirst("helm .*", "")
+                        + "kubectl annotate pods changed=password "
+                        + release.selector());
+        Waiting.until("the new password").until(() -> logIn(pods, "ink").contains(" is in b"));
+        Waiting.until("the end of the old password")
+                .until(() -> logIn(pods, "pen").contains("SaslAuthenticationException"));
+        assertThat(release.pods()).isEqualTo(pods);
+    }
+
+    private String logIn(List<Pod> pods, String password) throws IOException {
+        Map<String, String> addresses = new TreeMap<>();
+        pods.forEach(pod -> addresses.put(pod.name() + "." + DOMAIN, pod.address()));
+        return PasswordClient.run(addresses, certificates.directory(), "billing", password);
     }
 
     @Test
