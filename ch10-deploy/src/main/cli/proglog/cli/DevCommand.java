@@ -46,7 +46,7 @@ import proglog.security.TlsFiles;
         description = {
             "Runs one node for development, until Ctrl-C: Kafka's protocol in plaintext on"
                     + " localhost:9092, topics on first use, and the console. It needs no file and"
-                    + " no certificate, and everyone who reaches it may do everything.",
+                    + " no certificate, and every client may do everything.",
             "",
             "Like the image apache/kafka, it heeds KAFKA_LISTENERS, KAFKA_ADVERTISED_LISTENERS,"
                     + " KAFKA_NUM_PARTITIONS and KAFKA_AUTO_CREATE_TOPICS_ENABLE.",
@@ -269,7 +269,7 @@ final class DevCommand implements Callable<Integer> {
                 parts);
     }
 
-    // The Raft port always has TLS. Nobody else may call it, so the keys stay only in memory.
+    // The Raft port always has TLS. Only this node calls it, so the keys stay only in memory.
     private static MutualTls certify(Path directory) {
         try {
             DevDirectory.delete(directory);
@@ -298,8 +298,8 @@ final class DevCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         if (!addresses.bind().isLoopbackAddress()) {
             err.printf(
-                    "proglog: warning: this node listens on %s without TLS or an ACL; everyone who"
-                            + " reaches it may do everything%n",
+                    "proglog: warning: this node listens on %s without TLS or an ACL; every client"
+                            + " that reaches it may do everything%n",
                     addresses.bind().getHostAddress());
         }
         if (addresses.isContainer() && !kafka.ignored().isEmpty()) {

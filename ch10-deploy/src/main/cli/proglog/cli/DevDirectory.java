@@ -28,7 +28,7 @@ record DevDirectory(Path path, FileChannel marker, boolean isTemporary) implemen
     static DevDirectory kept(Path path) throws IOException {
         if (Files.exists(path) && !Files.exists(path.resolve(MARKER)) && !isEmpty(path)) {
             throw new IOException(
-                    "%s has files that proglog dev has not made, and would be open to everyone; name an empty directory"
+                    "%s has files that proglog dev has not made, and would be open to every client; name an empty directory"
                             .formatted(path));
         }
         FileChannel marker = lock(Files.createDirectories(path));

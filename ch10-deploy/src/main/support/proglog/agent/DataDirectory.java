@@ -18,7 +18,7 @@ record DataDirectory(Path path) {
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new IOException("the data directory %s is not a directory".formatted(path));
         }
-        if (Files.exists(path.resolve("proglog-dev"))) { // which would later open it to everyone
+        if (Files.exists(path.resolve("proglog-dev"))) { // dev would later serve it without an ACL
             throw new IOException(
                     "the data directory %s belongs to proglog dev; restore a backup of it into a new directory"
                             .formatted(path));

@@ -110,7 +110,7 @@ public final class KafkaPort implements AutoCloseable {
         }
     }
 
-    /// Serves the `topics` of a cluster of one node on all `listeners`, to everyone.
+    /// Serves the `topics` of a cluster of one node on all `listeners`, without an ACL.
     public static KafkaPort startForDev(
             List<DevListener> listeners,
             int autoCreated,

@@ -23,7 +23,8 @@ import proglog.security.Subject;
 /// @param rules empty on a plaintext port, whose clients may do everything
 record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> rules) {
 
-    /// The user as whom a connection has logged in. As in Kafka, a certificate then names nobody.
+    /// The user as whom a connection has logged in. As in Kafka, the name in a certificate is then
+    /// ignored.
     static final AttributeKey<Subject> USER = AttributeKey.valueOf("proglog.user");
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");

@@ -34,7 +34,7 @@ final class DevImageTest {
 
             assertThat(RoundTrip.run(kafka.getBootstrapServers(), "pen")).containsExactly("pen");
             assertThat(inContainer(network.getId(), "kafka:19092", "ink")).contains("[pen, ink]");
-            assertThat(kafka.getLogs()).contains("everyone who reaches it may do everything");
+            assertThat(kafka.getLogs()).contains("every client that reaches it may do everything");
         }
     }
 
