@@ -239,7 +239,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     List<LogInfo> shown =
                             Descriptions.ask(node.reports()).of(all.values()).stream()
                                     .filter(log ->
-                                            LogsService.ANY.stream()
+                                            CallerRights.SEEING.stream()
                                                     .anyMatch(action ->
                                                             rules.permits(
                                                                     caller,

@@ -1,6 +1,7 @@
 package proglog.named;
 
 import io.grpc.Status;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.security.Action;
@@ -10,6 +11,9 @@ import proglog.security.Subject;
 
 /// Checks the permissions that a call needs besides the one that the port has checked.
 record CallerRights(Authorizer rules, Subject caller) {
+
+    /// A caller with one of these permissions on a log sees that the log exists.
+    static final List<Action> SEEING = List.of(Action.CONSUME, Action.PRODUCE, Action.MANAGE);
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
 

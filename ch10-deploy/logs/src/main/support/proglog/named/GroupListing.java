@@ -78,7 +78,7 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
     }
 
     private boolean seesLog(LogState log) {
-        return LogsService.ANY.stream()
+        return CallerRights.SEEING.stream()
                 .anyMatch(action -> permits.test(LogNames.object(log.getName()), action));
     }
 

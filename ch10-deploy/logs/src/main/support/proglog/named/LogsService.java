@@ -35,7 +35,7 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
     private static final List<Action> PRODUCE = List.of(Action.PRODUCE);
     private static final List<Action> CONSUME = List.of(Action.CONSUME);
     private static final List<Action> MANAGE = List.of(Action.MANAGE);
-    static final List<Action> ANY = List.of(Action.CONSUME, Action.PRODUCE, Action.MANAGE);
+    private static final List<Action> ANY = CallerRights.SEEING;
 
     /// @param service where a replica has the method; empty if it is about the catalogue
     /// @param actions of which a caller needs one
