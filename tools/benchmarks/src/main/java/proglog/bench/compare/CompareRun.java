@@ -56,11 +56,13 @@ record CompareRun(
         StatusLine progress) {
 
     private static final long DISK_BYTES = 24L << 30; // all systems, three copies each
+    private static final long WARM_UP_BYTES_PER_SECOND = 80L << 20; // a run with 300 s took 47 GiB
     private static final Duration LOOK_AT_MACHINE = Duration.ofSeconds(2);
     private static final double WARM_UP_TURN = 1.0 / 3; // so that several rounds fit the limit
 
     CompareReport run() throws IOException, InterruptedException {
-        try (Scratch scratch = Scratch.create(directory, DISK_BYTES)) {
+        long bytes = DISK_BYTES + warmUp.toSeconds() * WARM_UP_BYTES_PER_SECOND;
+        try (Scratch scratch = Scratch.create(directory, bytes)) {
             MachineInfo machine = MachineInfo.here(directory);
             Findings findings =
                     new Findings(SourceCommit.current(), machine, lookAtMachine(machine));
