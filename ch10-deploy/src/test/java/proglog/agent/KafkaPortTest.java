@@ -76,6 +76,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
+import proglog.LoggedLines;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
@@ -603,6 +604,14 @@ final class KafkaPortTest {
                     shop.electLeaders(ElectionType.PREFERRED, Set.of(FIRST)).all(),
                     TopicAuthorizationException.class,
                     "manage");
+            try (LoggedLines audit = LoggedLines.of("proglog.audit")) {
+                assertFails(
+                        nobody.describeTopics(List.of(FIRST.topic())).allTopicNames(),
+                        TopicAuthorizationException.class,
+                        "");
+                assertThat(audit.lines())
+                        .anyMatch(line -> line.contains("subject=\"nobody\" action=any object="));
+            }
             assertFails(
                     nobody.listPartitionReassignments(Set.of(FIRST)).reassignments(),
                     TopicAuthorizationException.class,
