@@ -102,6 +102,8 @@ final class KafkaSettingsTest {
                 .containsExactly("cleanup.policy=delete,compact", "log.cleanup.policy=delete");
         assertThatThrownBy(() -> alter("table", OpType.APPEND, "segment.ms", "1"))
                 .hasMessageContaining("not a list");
+        assertThatThrownBy(() -> alter("table", OpType.APPEND, "cleanup.policy", ""))
+                .hasMessageContaining("empty item");
 
         alter("table", OpType.SUBTRACT, "cleanup.policy", "delete");
         root.logs().configure("table", USUAL, Map.of("flush.ms", "1"), Set.of("segment.ms"));
@@ -116,12 +118,12 @@ final class KafkaSettingsTest {
 
     @Test
     void aValidationReturnsTheSettingsAndCreatesNothing() throws Exception {
-        var topic = TestKafka.topic("planned", 1).configs(Map.of("segment.ms", "7"));
+        var topic = TestKafka.topic("planned", 1).configs(Map.of("segment.ms", "07"));
 
         var result =
                 admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true));
 
-        assertThat(result.config("planned").get().get("segment.ms").value()).isEqualTo("7");
+        assertThat(result.config("planned").get().get("segment.ms").value()).isEqualTo("07");
         assertThat(admin.listTopics().names().get()).doesNotContain("planned");
     }
 

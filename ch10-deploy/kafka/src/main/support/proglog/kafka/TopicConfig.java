@@ -39,10 +39,11 @@ final class TopicConfig {
         });
     }
 
-    static CreatableTopicConfigs created(TopicSetting setting) {
+    /// As in Kafka, the response to a creation spells a value as the request did.
+    static CreatableTopicConfigs created(TopicSetting setting, Map<String, String> sent) {
         return new CreatableTopicConfigs()
                 .setName(setting.name())
-                .setValue(setting.value())
+                .setValue(sent.getOrDefault(setting.name(), setting.value()))
                 .setConfigSource(source(setting.isChosen()));
     }
 
@@ -124,6 +125,10 @@ final class TopicConfig {
                 new ArrayList<>(items(chosen.getOrDefault(edit.name(), setting.defaultValue())));
         List<String> named = items(edit.value());
         if (edit.configOperation() == OpType.APPEND.id()) {
+            if (named.isEmpty() && !items.isEmpty()) {
+                throw Errors.INVALID_CONFIG.exception(
+                        "%s cannot have an empty item".formatted(edit.name()));
+            }
             items.addAll(named);
         } else {
             items.removeAll(named);
