@@ -9,7 +9,22 @@ permissions:
   contents: read
 
 jobs:
+  list:
+    runs-on: ubuntu-latest
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "steps=$(.ci/full --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  # One job for each step, because a job may take six hours at most.
   full:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        step: ${{ fromJSON(needs.list.outputs.steps) }}
     runs-on: ubuntu-latest
     timeout-minutes: 350
     steps:
@@ -19,11 +34,11 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - run: .ci/full
+      - run: .ci/full ${{ matrix.step }}
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: report
+          name: report-${{ matrix.step }}
           path: |
             docs/reports
             target/full
