@@ -102,7 +102,10 @@ record TopicsApi(Topics topics, int usualPartitions) {
         result.setNumPartitions(partitions)
                 .setReplicationFactor((short) Math.min(3, nodes))
                 .setTopicId(MetadataApi.id(List.of(first)))
-                .setConfigs(topics.settings(first).stream().map(one -> TopicConfig.created(one, settings)).toList());
+                .setConfigs(
+                        topics.settings(first).stream()
+                                .map(one -> TopicConfig.created(one, settings))
+                                .toList());
     }
 
     private static void requireNoAssignments(@Nullable Collection<?> assignments) {
