@@ -23,8 +23,8 @@ import proglog.security.Subject;
 /// @param rules empty on a plaintext port, whose clients may do everything
 record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> rules) {
 
-    /// The user as whom a connection has logged in. As in Kafka, the name in a certificate is then
-    /// ignored.
+    /// The user name with which a client has logged in. As in Kafka, the node then ignores the name
+    /// in that client's certificate.
     static final AttributeKey<Subject> USER = AttributeKey.valueOf("proglog.user");
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
