@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param names modules and classes; none means all that `scope` has
 /// @param jobs how many JVMs run side by side
-record Options(Scope scope, List<String> names, boolean withSlow, boolean withTimes, int jobs) {
+record Options(Scope scope, List<String> names, SlowTests slow, boolean withTimes, int jobs) {
 
     static final String USAGE =
             """
@@ -19,11 +19,12 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
               ./proglog test ch03        one chapter, with the model answers of its stages (an example: kv)
               ./proglog test FrameTest   one class
 
-              --all       everything: what needs Docker, a browser, Node or root, and the project's own tools, too
-              --rest      what --all has and ./proglog test has not
-              --slow      tests that take minutes, too
-              --times     print where the time went: by module, and the slowest classes
-              --jobs <n>  how many JVMs run side by side (default: one or two more than there are processors)
+              --all        everything: what needs Docker, a browser, Node or root, and the project's own tools, too
+              --rest       what --all has and ./proglog test has not
+              --slow       tests that take minutes, too
+              --only-slow  only the tests that --slow adds
+              --times      print where the time went: by module, and the slowest classes
+              --jobs <n>   how many JVMs run side by side (default: one or two more than there are processors)
 
             Other options are Maven's: ./proglog test -Pslow is ./mvnw verify -Pslow.
             """;
@@ -38,7 +39,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
     /// Fails with a line for the user.
     static Options parse(String[] args) {
         Scope scope = Scope.COURSE;
-        boolean withSlow = false;
+        SlowTests slow = SlowTests.EXCLUDED;
         boolean withTimes = false;
         Optional<Integer> jobs = Optional.empty();
         List<String> names = new ArrayList<>();
@@ -48,7 +49,8 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
             switch (word) {
                 case "--all" -> scope = Scope.ALL;
                 case "--rest" -> scope = Scope.REST;
-                case "--slow" -> withSlow = true;
+                case "--slow" -> slow = SlowTests.INCLUDED;
+                case "--only-slow" -> slow = SlowTests.ONLY;
                 case "--times" -> withTimes = true;
                 case "--jobs" -> jobs = Optional.of(number(words));
                 default -> {
@@ -61,7 +63,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
         }
         // Tests wait, those of the course for half of their time.
         int usual = Runtime.getRuntime().availableProcessors() + (scope == Scope.COURSE ? 2 : 1);
-        return new Options(scope, List.copyOf(names), withSlow, withTimes, jobs.orElse(usual));
+        return new Options(scope, List.copyOf(names), slow, withTimes, jobs.orElse(usual));
     }
 
     private static int number(List<String> words) {
@@ -70,6 +72,10 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
             throw new IllegalArgumentException("--jobs needs a number from 1 to 99");
         }
         return Integer.parseInt(given);
+    }
+
+    boolean withSlow() {
+        return slow != SlowTests.EXCLUDED;
     }
 
     /// Which tests of a module are run. One that is named is run whole, as far as this machine can.
@@ -105,7 +111,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
                 "no test ran%s%s%s"
                         .formatted(
                                 idle.isEmpty() ? "" : " of " + String.join(", ", idle),
-                                withSlow ? "" : "; --slow adds those that take minutes",
+                                withSlow() ? "" : "; --slow adds those that take minutes",
                                 scope == Scope.COURSE
                                         ? "; --all adds those that need more than a JDK"
                                         : ""));
@@ -116,7 +122,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
         if (names.isEmpty()) {
             return modules.stream()
                     .filter(module -> scope != Scope.COURSE || module.isCourse())
-                    .flatMap(module -> TestClass.of(module, withSlow).stream())
+                    .flatMap(module -> TestClass.of(module, withSlow()).stream())
                     .filter(test -> selection(test.module()).takes(test))
                     .toList();
         }
@@ -125,7 +131,7 @@ record Options(Scope scope, List<String> names, boolean withSlow, boolean withTi
             List<TestClass> called =
                     modules.stream()
                             .flatMap(module ->
-                                    TestClass.of(module, withSlow).stream()
+                                    TestClass.of(module, withSlow()).stream()
                                             .filter(test ->
                                                     test.belongsTo(name) || test.isCalled(name)))
                             .toList();

@@ -64,7 +64,7 @@ final class Suite {
         while (next.isPresent()) {
             try (WorkerProcess worker =
                     WorkerProcess.start(
-                            host, options.selection(host.module()), options.withSlow(), number)) {
+                            host, options.selection(host.module()), options.slow(), number)) {
                 while (next.isPresent() && worker.isAlive()) {
                     warm.add(next.get().module());
                     reporter.begins(next.get());

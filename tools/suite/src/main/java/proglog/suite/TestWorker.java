@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -28,6 +29,10 @@ final class TestWorker {
     /// What a line for the suite begins with; other lines were printed by processes of a test.
     static final char MARK = '\u0001';
 
+    // The tag `processes` is slow only for this runner: `./learn` runs such checks.
+    // ReadmeCommandsTest starts and kills the model answer's processes instead.
+    private static final List<String> SLOW_TAGS = List.of("slow", "processes");
+
     private TestWorker() {}
 
     /// Runs what it is told.
@@ -35,7 +40,7 @@ final class TestWorker {
     /// @param args the selection, and whether slow tests take part
     static void main(String[] args) throws IOException {
         Selection selection = Selection.valueOf(args[0]);
-        boolean withSlow = Boolean.parseBoolean(args[1]);
+        SlowTests slow = SlowTests.valueOf(args[1]);
 
         PrintStream suite =
                 new PrintStream(
@@ -54,10 +59,10 @@ final class TestWorker {
             System.setProperty("java.class.path", job[2]);
             LauncherDiscoveryRequestBuilder request =
                     LauncherDiscoveryRequestBuilder.request().selectors(selectClass(job[0]));
-            if (!withSlow) {
-                // The tag `processes` is slow only for this runner: `./learn` runs such checks.
-                // ReadmeCommandsTest starts and kills the model answer's processes instead.
-                request.filters(TagFilter.excludeTags("slow", "processes"));
+            switch (slow) {
+                case EXCLUDED -> request.filters(TagFilter.excludeTags(SLOW_TAGS));
+                case ONLY -> request.filters(TagFilter.includeTags(SLOW_TAGS));
+                case INCLUDED -> {}
             }
             switch (selection) {
                 case PLAIN -> request.filters(TagFilter.excludeTags(TestClass.EXTERNAL));

@@ -34,7 +34,7 @@ final class WorkerProcess implements AutoCloseable {
     }
 
     /// @param number which no other JVM that runs at the same time has
-    static WorkerProcess start(Host host, Selection selection, boolean withSlow, int number)
+    static WorkerProcess start(Host host, Selection selection, SlowTests slow, int number)
             throws IOException {
         Module module = host.module();
         Path root = module.root();
@@ -52,7 +52,7 @@ final class WorkerProcess implements AutoCloseable {
                                 .toString(),
                         TestWorker.class.getName(),
                         selection.name(),
-                        String.valueOf(withSlow)));
+                        slow.name()));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .directory(module.folder().toFile())

@@ -23,16 +23,16 @@ final class WorkerProcessTest {
         return new TestClass(HERE, type.getName(), Set.of(), false);
     }
 
-    private static ClassResult run(Selection selection, boolean withSlow, Class<?> type)
+    private static ClassResult run(Selection selection, SlowTests slow, Class<?> type)
             throws IOException {
-        try (WorkerProcess worker = WorkerProcess.start(Host.alone(HERE), selection, withSlow, 0)) {
+        try (WorkerProcess worker = WorkerProcess.start(Host.alone(HERE), selection, slow, 0)) {
             return worker.run(test(type));
         }
     }
 
     @Test
     void tellsWhatCameOfEachTest() throws IOException {
-        ClassResult result = run(Selection.PLAIN, false, Sample.class);
+        ClassResult result = run(Selection.PLAIN, SlowTests.EXCLUDED, Sample.class);
 
         assertThat(result.passed()).isEqualTo(1);
         assertThat(result.skipped()).containsExactly("Assumption failed: needs a full moon");
@@ -48,13 +48,14 @@ final class WorkerProcessTest {
 
     @Test
     void leavesOutWhatIsNotAskedFor() throws IOException {
-        assertThat(run(Selection.EXTERNAL, false, Sample.class).passed()).isEqualTo(1);
-        assertThat(run(Selection.ALL, true, Sample.class).passed()).isEqualTo(3);
+        assertThat(run(Selection.EXTERNAL, SlowTests.EXCLUDED, Sample.class).passed()).isEqualTo(1);
+        assertThat(run(Selection.ALL, SlowTests.INCLUDED, Sample.class).passed()).isEqualTo(3);
+        assertThat(run(Selection.ALL, SlowTests.ONLY, Sample.class).passed()).isEqualTo(1);
     }
 
     @Test
     void aJvmThatEndsIsAFailure() throws IOException {
-        ClassResult result = run(Selection.ALL, false, Ending.class);
+        ClassResult result = run(Selection.ALL, SlowTests.EXCLUDED, Ending.class);
 
         assertThat(result.failures())
                 .containsExactly(new ClassResult.Failure("its JVM", "ended before the tests did"));
@@ -69,7 +70,7 @@ final class WorkerProcessTest {
                         false,
                         List.of(test(Sample.class)));
 
-        reporter.ended(run(Selection.PLAIN, false, Sample.class));
+        reporter.ended(run(Selection.PLAIN, SlowTests.EXCLUDED, Sample.class));
 
         assertThat(reporter.sum()).isFalse();
         assertThat(said.toString(StandardCharsets.UTF_8))
