@@ -100,6 +100,8 @@
     <pit.excludedClasses>none</pit.excludedClasses>
     <pit.excludedTests>none</pit.excludedTests>
     <pit.score>0</pit.score>
+    <!-- Many tests only wait for what a mutant fails to do. A chapter whose tests compute takes fewer processes. -->
+    <pit.processes>8</pit.processes>
     <argLine/>
 
     <assertj.version>3.27.7</assertj.version>
@@ -1076,12 +1078,18 @@
                 <param>cluster</param>
                 <param>seconds</param>
               </excludedGroups>
-              <!-- Processes live for seconds: C1 only. A test that hangs because of a mutant has failed after
-                   twenty; what does not even heed an interrupt ends with its process. -->
+              <!-- This jar has SkipInDiscovery. If it is not built, each of PIT's processes begins by running all its
+                   tests. The jar also has a logback-test.xml, which a flag below overrules. -->
+              <additionalClasspathElements>
+                <element>${maven.multiModuleProjectDirectory}/tools/course/target/course-${project.version}.jar</element>
+              </additionalClasspathElements>
+              <!-- A test that hangs because of a mutant has failed after ten seconds; what does not even heed an
+                   interrupt ends with its process. PIT drops files of flags, so these repeat a part of test.flags. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent.atomic=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djunit.jupiter.execution.timeout.testable.method.default=20s</argLine>
-              <timeoutConstant>30000</timeoutConstant>
-              <threads>2</threads>
+              <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dlogback.configurationFile=logback.xml -Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.execution.timeout.testable.method.default=10s</argLine>
+              <timeoutConstant>12000</timeoutConstant>
+              <threads>${pit.processes}</threads>
+              <mutationUnitSize>30</mutationUnitSize>
               <mutationThreshold>${pit.score}</mutationThreshold>
               <failWhenNoMutations>false</failWhenNoMutations>
               <timestampedReports>false</timestampedReports>

@@ -20,6 +20,7 @@
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main</pit.excludedClasses>
     <pit.score>85</pit.score>
+    <pit.processes>4</pit.processes>
     <pit.excludedTests>*LincheckTest,*ProcessTest,*ProcessesTest,*FullDiskTest,*ReadOnlyDiskTest,*PowerCutTest,*SmallHeapTest,*MainTest,*EveryOperationFailsTest</pit.excludedTests>
   </properties>
 

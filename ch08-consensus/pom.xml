@@ -20,6 +20,7 @@
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeWiring,*.NodeCommand,*.NodeOptions,*.NodeConfig</pit.excludedClasses>
     <pit.score>85</pit.score>
+    <pit.processes>4</pit.processes>
   </properties>
 
   <dependencies>

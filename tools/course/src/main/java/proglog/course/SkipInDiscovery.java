@@ -6,8 +6,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/// For `./learn mutate`. Each process that PIT starts for mutants finds the checks by running them
-/// all. This extension skips their bodies during that search.
+/// For `./learn mutate` and the profile `pit`. Each process that PIT starts for mutants finds the
+/// tests by running them all. This extension skips their bodies during that search.
 public final class SkipInDiscovery implements InvocationInterceptor {
 
     private final boolean isDiscovery =
@@ -24,6 +24,19 @@ public final class SkipInDiscovery implements InvocationInterceptor {
             ReflectiveInvocationContext<Method> method,
             ExtensionContext context)
             throws Throwable {
+        runOrSkip(check);
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<@Nullable Void> check,
+            ReflectiveInvocationContext<Method> method,
+            ExtensionContext context)
+            throws Throwable {
+        runOrSkip(check);
+    }
+
+    private void runOrSkip(Invocation<@Nullable Void> check) throws Throwable {
         if (isDiscovery) {
             check.skip();
         } else {

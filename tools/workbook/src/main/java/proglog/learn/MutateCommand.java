@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 record MutateCommand(Course course, PrintStream out) {
 
     private static final int MOST_HOURS = 2;
-    private static final String EXTENSIONS =
-            "META-INF/services/org.junit.jupiter.api.extension.Extension";
 
     // The checks of these classes compute, so few processes with many mutants each are fastest.
     // Other checks mostly wait for what a mutant fails to do.
@@ -58,9 +56,7 @@ record MutateCommand(Course course, PrintStream out) {
         try (ProjectCompiler compiler = ProjectCompiler.open(library, folder)) {
             compiled = compiler.compile(files, library.classPath());
         }
-        Path project =
-                own.with(ProjectFiles.RESOURCES + EXTENSIONS, "proglog.course.SkipInDiscovery")
-                        .writeTo(Folders.emptied(folder.resolve("project")));
+        Path project = own.writeTo(Folders.emptied(folder.resolve("project")));
         Path report = Folders.emptied(folder.resolve("report"));
         ClassPath classPath =
                 library.classPath()
