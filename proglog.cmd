@@ -15,7 +15,7 @@ if "%COMMAND%"=="-h" set "COMMAND=help"
 if "%COMMAND%"=="--version" set "COMMAND=version"
 shift
 for %%c in (run example bench docs book install) do for %%h in (--help -h) do if "%%c %%h"=="%COMMAND% %~1" set "COMMAND=help"
-for %%c in (help version jdk dev up down status kill start logs run example produce consume offsets positions topic topics group groups servers rebalance health certs user log init serve config backup restore recover completion bench simulate torture image docs book test install) do if "%%c"=="%COMMAND%" goto do_%COMMAND%
+for %%c in (help version jdk dev up down status kill start logs run example produce consume offsets positions topic topics group groups acl acls cluster brokers servers rebalance health certs user log init serve config backup restore recover completion bench simulate torture image docs book test install) do if "%%c"=="%COMMAND%" goto do_%COMMAND%
 
 >&2 echo proglog: unknown command '%COMMAND%'. proglog help lists them all
 exit /b 2
@@ -49,6 +49,10 @@ exit /b 0
 :do_topics
 :do_group
 :do_groups
+:do_acl
+:do_acls
+:do_cluster
+:do_brokers
 :do_init
 :do_serve
 :do_config

@@ -234,6 +234,7 @@ final class LauncherTest {
         "kill,<proglog.cli.Main>\\n<kill>",
         "status,<proglog.cli.Main>\\n<status>",
         "serve,<proglog.cli.Main>\\n<serve>",
+        "acl,<proglog.cli.Main>\\n<acl>",
         "produce --addr=proglog:///a,<proglog.cli.Main>\\n<produce>\\n<--addr=proglog:///a>",
         "produce --addr proglog:///a,<proglog.cli.Main>\\n<produce>\\n<--addr>\\n<proglog:///a>"
     })
