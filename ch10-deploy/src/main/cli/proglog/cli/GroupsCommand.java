@@ -92,10 +92,7 @@ final class GroupsCommand extends ClientCommand {
                     "to seek, name the group and --topic, and use --reset with first, next, an"
                             + " offset or a time");
         }
-        List<String> names =
-                words.size() > 1 && VERBS.contains(words.getFirst())
-                        ? words.subList(1, words.size())
-                        : words;
+        List<String> names = verb().isPresent() ? words.subList(1, words.size()) : words;
         if (names.size() > 1) {
             throw new IllegalArgumentException(
                     "name one group at a time, not '%s'".formatted(String.join("' and '", names)));
@@ -103,10 +100,15 @@ final class GroupsCommand extends ClientCommand {
         return super.call();
     }
 
+    // A single word is a group's name, even if it is a verb.
+    private Optional<String> verb() {
+        return words.stream().findFirst().filter(word -> words.size() > 1 && VERBS.contains(word));
+    }
+
     @Override
     int run(ClusterConnection cluster) throws IOException {
         Logs logs = cluster.cluster().logs();
-        String verb = words.size() == 2 ? words.getFirst() : "describe";
+        String verb = verb().orElse("describe");
         Optional<String> name = words.reversed().stream().findFirst();
         boolean isDeletion = deletes || deletesOffsets || !verb.equals("describe");
         if (isDeletion && (name.isEmpty() || place.isPresent())) {
