@@ -55,6 +55,8 @@ class CompareBenchTest {
 
     @Test
     @Tag("slow") // it downloads the other systems and starts eighteen processes
+    @Tag("cluster")
+    @Tag("minutes")
     @Timeout(600)
     void measuresEverySystemAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
         CompareReport report =
