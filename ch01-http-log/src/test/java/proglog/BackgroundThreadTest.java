@@ -2,8 +2,10 @@ package proglog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -58,5 +60,14 @@ final class BackgroundThreadTest {
         self.complete(thread);
 
         Background.until(hasEnded::get);
+    }
+
+    @Test
+    void repeatsATask() throws InterruptedException {
+        CountDownLatch runs = new CountDownLatch(3);
+
+        try (var _ = BackgroundThread.repeat("test", Duration.ofMillis(1), runs::countDown)) {
+            assertThat(runs.await(1, TimeUnit.MINUTES)).isTrue();
+        }
     }
 }

@@ -22,6 +22,7 @@ final class RequestMemoryTest {
         assertThat(first.reserve(8 * MIB)).isTrue();
         assertThat(second.reserve(8 * MIB)).isFalse();
         assertThat(memory.refused()).isEqualTo(1);
+        assertThat(memory.limit()).isEqualTo(16 * MIB);
 
         first.close();
         assertThat(second.reserve(8 * MIB)).isTrue();
