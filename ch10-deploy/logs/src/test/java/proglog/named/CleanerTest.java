@@ -283,6 +283,26 @@ final class CleanerTest {
     }
 
     @Test
+    void startsAgainIfATrimDeletesTheCompactedPartDuringACleaning() throws Exception {
+        open(compacted());
+        append("a");
+        assertThat(replica.clean()).isTrue();
+        append("b");
+        replica.state().cleaning().roll();
+        append("c", "c");
+        Runnable trim =
+                () -> {
+                    var _ = replica.partition().trim(OptionalLong.of(2), LoneReplica.deadline());
+                    replica.await(() -> replica.state().cleaning().compacted().isEmpty());
+                };
+
+        assertThat(replica.clean(trim)).isFalse();
+
+        assertThat(replica.records()).containsOnlyKeys(2L, 3L);
+        assertThat(cleanedAfter(0)).containsExactly(3L);
+    }
+
+    @Test
     void keepsRecordsWithoutAKeyFromBeforeTheLogWasCompacted() throws Exception {
         open(LogState.newBuilder());
         var _ = replica.append(List.of(Message.of("one"), Message.of(Bytes.NULL)));

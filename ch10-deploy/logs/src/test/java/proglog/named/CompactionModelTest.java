@@ -95,7 +95,7 @@ final class CompactionModelTest {
                     check();
                     for (int left = random.nextInt(3); left > 0; left--) {
                         change();
-                        assertThat(replica.clean()).isTrue();
+                        clean(() -> {});
                         check();
                     }
                     change();
@@ -107,19 +107,33 @@ final class CompactionModelTest {
         }
     }
 
+    // After a trim beyond the compacted part, retention's thread deletes that part at any moment.
+    // The cleaner then gives up its step, and its next step must succeed.
+    private void clean(Runnable pace) throws IOException {
+        long end =
+                replica.state()
+                        .cleaning()
+                        .compacted()
+                        .map(part -> part.offsets().next())
+                        .orElse(Long.MAX_VALUE);
+        if (!replica.clean(pace)) {
+            assertThat(replica.state().trimmed()).as("seed %s", seed).isGreaterThan(end);
+            assertThat(replica.compactedFile()).as("seed %s", seed).doesNotExist();
+            assertThat(replica.clean(pace)).as("seed %s", seed).isTrue();
+        }
+    }
+
     // The crash comes within the cleaning, after its rename, after a snapshot, or after segments
     // were deleted.
     private void cleanAndCapture(CrashingDisk disk, int moment) throws IOException {
         AtomicInteger pieces =
                 new AtomicInteger(
                         moment < 3 ? random.nextInt(1 << (3 + 3 * moment)) : Integer.MAX_VALUE);
-        assertThat(
-                        replica.clean(() -> {
-                            if (pieces.getAndDecrement() == 0) {
-                                disk.capture();
-                            }
-                        }))
-                .isTrue();
+        clean(() -> {
+            if (pieces.getAndDecrement() == 0) {
+                disk.capture();
+            }
+        });
         if (moment == 4) {
             change();
             replica.snapshot();
