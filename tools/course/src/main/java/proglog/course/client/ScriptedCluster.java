@@ -121,7 +121,8 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
             step("a client connects to '%s', where no server listens".formatted(address));
         }
         var builder = InProcessChannelBuilder.forName(prefix + address).directExecutor();
-        channels.add(builder.intercept(interceptors).propagateCauseWithStatus(true).build());
+        builder.intercept(new StoppedServer()).intercept(interceptors);
+        channels.add(builder.propagateCauseWithStatus(true).build());
         return channels.getLast();
     }
 
