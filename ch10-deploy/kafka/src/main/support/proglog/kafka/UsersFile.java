@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -48,15 +49,18 @@ public final class UsersFile {
 
     private final String secret;
     private final SortedMap<String, User> users;
+    private final List<String> lines; // with the comments, in the order of the file
 
-    private UsersFile(String secret, SortedMap<String, User> users) {
+    private UsersFile(String secret, SortedMap<String, User> users, List<String> lines) {
         this.secret = secret;
         this.users = users;
+        this.lines = lines;
     }
 
     /// New contents, without users.
     public static UsersFile create() {
-        return new UsersFile(HexFormat.of().formatHex(random(SECRET_BYTES)), new TreeMap<>());
+        String secret = HexFormat.of().formatHex(random(SECRET_BYTES));
+        return new UsersFile(secret, new TreeMap<>(), List.of(HEADING, SECRET + secret));
     }
 
     private static byte[] random(int length) {
@@ -109,7 +113,7 @@ public final class UsersFile {
                     "%s lacks the line %s; create the file with proglog user add"
                             .formatted(file, SECRET));
         }
-        return new UsersFile(secret, users);
+        return new UsersFile(secret, users, lines);
     }
 
     private static boolean isName(String name) {
@@ -143,18 +147,32 @@ public final class UsersFile {
                     "a password is one line of 1 to %s bytes, without control characters"
                             .formatted(PASSWORD_BYTES));
         }
-        SortedMap<String, User> changed = new TreeMap<>(users);
         // A salt is a hash, as a decoy's is, so that both have the same length.
-        changed.put(
-                name, User.withPassword(name, password, scram -> scram.hash(random(SECRET_BYTES))));
-        return new UsersFile(secret, changed);
+        User user = User.withPassword(name, password, scram -> scram.hash(random(SECRET_BYTES)));
+        SortedMap<String, User> changed = new TreeMap<>(users);
+        List<String> edited = new ArrayList<>(lines);
+        if (changed.put(name, user) == null) {
+            edited.add(lineOf(user));
+        } else {
+            edited.replaceAll(line -> isLineOf(name, line) ? lineOf(user) : line);
+        }
+        return new UsersFile(secret, changed, edited);
     }
 
     /// These contents without the user `name`.
     public UsersFile without(String name) {
         SortedMap<String, User> changed = new TreeMap<>(users);
         changed.remove(name);
-        return new UsersFile(secret, changed);
+        return new UsersFile(
+                secret, changed, lines.stream().filter(line -> !isLineOf(name, line)).toList());
+    }
+
+    private static String lineOf(User user) {
+        return user.name() + " " + String.join(" ", user.credentials());
+    }
+
+    private boolean isLineOf(String name, String line) {
+        return users.containsKey(name) && line.split("\\s", 2)[0].equals(name);
     }
 
     Optional<User> find(String name) {
@@ -167,21 +185,18 @@ public final class UsersFile {
         return users.getOrDefault(name, decoy);
     }
 
-    /// The text of the file.
+    /// The text of the file, with its comments.
     public String text() {
-        StringBuilder text = new StringBuilder(HEADING + "\n" + SECRET + secret + "\n");
-        for (User user : users.values()) {
-            text.append(user.name()).append(' ');
-            text.append(String.join(" ", user.credentials())).append('\n');
-        }
-        return text.toString();
+        return String.join("\n", lines) + "\n";
     }
 
     /// 32 bits of a hash of the contents, by which a node reports the version that it uses.
+    /// Comments and the order of the users do not count.
     public long checksum() {
-        byte[] hash =
-                User.hash(
-                        ScramMechanism.SCRAM_SHA_256, scram -> scram.hash(text().getBytes(UTF_8)));
+        StringBuilder text = new StringBuilder(HEADING + "\n" + SECRET + secret + "\n");
+        users.values().forEach(user -> text.append(lineOf(user)).append('\n'));
+        byte[] bytes = text.toString().getBytes(UTF_8);
+        byte[] hash = User.hash(ScramMechanism.SCRAM_SHA_256, scram -> scram.hash(bytes));
         return Integer.toUnsignedLong(ByteBuffer.wrap(hash).getInt());
     }
 }

@@ -24,13 +24,36 @@ final class UsersFileTest {
         UsersFile both = USERS.with("bob", "pencil");
         UsersFile read = UsersFile.parse(FILE, "\uFEFF" + both.text().replace("\n", " \r\n\r\n"));
 
-        assertThat(read.text()).isEqualTo(both.text()).doesNotContain("pencil");
+        assertThat(read.text()).isEqualTo(both.text().replace("\n", "\n\n")).doesNotContain("pencil");
         assertThat(read.checksum()).isEqualTo(both.checksum()).isNotEqualTo(USERS.checksum());
         assertThat(read.names()).containsExactly("ann", "bob");
         assertThat(read.userOrDecoy("ann").credentials())
                 .doesNotContainAnyElementsOf(read.userOrDecoy("bob").credentials());
         assertThat(read.userOrDecoy("ann").hasPassword("pencil")).isTrue();
         assertThat(read.userOrDecoy("ann").hasPassword("pencil ")).isFalse();
+    }
+
+    @Test
+    void aChangeKeepsTheCommentsAndTheOrderOfTheOtherLines() throws IOException {
+        String text =
+                USERS.with("anna", "ink")
+                        .text()
+                        .replace("\nann ", "\n\n# ann owns billing\nann\t")
+                        .replace("\nanna ", "\n# until May\nanna ");
+
+        UsersFile changed = UsersFile.parse(FILE, text).with("ann", "pen").with("al", "nib");
+        UsersFile read = UsersFile.parse(FILE, changed.text());
+
+        assertThat(withoutHashes(read))
+                .containsExactly("", "# ann owns billing", "ann", "# until May", "anna", "al");
+        assertThat(read.userOrDecoy("ann").hasPassword("pen")).isTrue();
+        assertThat(read.checksum()).isEqualTo(changed.checksum());
+        assertThat(withoutHashes(UsersFile.parse(FILE, text).without("ann").without("#")))
+                .containsExactly("", "# ann owns billing", "# until May", "anna");
+    }
+
+    private static List<String> withoutHashes(UsersFile users) {
+        return users.text().lines().skip(2).map(line -> line.replaceAll(" salt=.*", "")).toList();
     }
 
     @ParameterizedTest
