@@ -166,7 +166,7 @@ record MutateCommand(Course course, PrintStream out) {
             command.addAll(List.of("--reportDir=" + report, "--classPathFile=" + entries));
             command.addAll(List.of("--includeLaunchClasspath=false", "--outputFormats=XML,HTML"));
             // A timeout counts as a kill, so it leaves room for a new process on a busy core.
-            command.addAll(List.of("--timeoutConst=12000", "--timeoutFactor=4"));
+            command.addAll(List.of("--timeoutConst=40000", "--timeoutFactor=4"));
             command.add("--excludedGroups=slow,optional,processes,score");
             command.add("--verbosity=VERBOSE_NO_SPINNER"); // the log has each result at once
             command.addAll(options);
