@@ -1,14 +1,16 @@
 package proglog.course;
 
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.InvocationInterceptor;
-import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /// For `./learn mutate` and the profile `pit`. Each process that PIT starts for mutants finds the
-/// tests by running them all. This extension skips their bodies during that search.
-public final class SkipInDiscovery implements InvocationInterceptor {
+/// tests by running them all. During that search, this extension aborts each test before its
+/// fixture is built. PIT would not find a test that is disabled instead.
+public final class SkipInDiscovery implements TestInstancePreConstructCallback, BeforeEachCallback {
 
     private final boolean isDiscovery =
             StackWalker.getInstance().walk(frames -> frames.anyMatch(SkipInDiscovery::searches));
@@ -19,28 +21,28 @@ public final class SkipInDiscovery implements InvocationInterceptor {
     }
 
     @Override
-    public void interceptTestMethod(
-            Invocation<@Nullable Void> check,
-            ReflectiveInvocationContext<Method> method,
-            ExtensionContext context)
-            throws Throwable {
-        runOrSkip(check);
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
     }
 
     @Override
-    public void interceptTestTemplateMethod(
-            Invocation<@Nullable Void> check,
-            ReflectiveInvocationContext<Method> method,
-            ExtensionContext context)
-            throws Throwable {
-        runOrSkip(check);
+    public void preConstructTestInstance(
+            TestInstanceFactoryContext factory, ExtensionContext context) {
+        abortInDiscovery(context);
     }
 
-    private void runOrSkip(Invocation<@Nullable Void> check) throws Throwable {
-        if (isDiscovery) {
-            check.skip();
-        } else {
-            check.proceed();
-        }
+    // This is the earliest moment for tests that share their instance.
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        abortInDiscovery(context);
+    }
+
+    // A factory has to run, because its tests do not exist before that.
+    private void abortInDiscovery(ExtensionContext context) {
+        Assumptions.assumeFalse(
+                isDiscovery
+                        && context.getTestMethod()
+                                .filter(test -> !test.isAnnotationPresent(TestFactory.class))
+                                .isPresent());
     }
 }
