@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -17,6 +18,7 @@ import proglog.consensus.TestNode;
 import proglog.consensus.jraft.ScriptedFollower.Call;
 
 /// What a leader does for a new node that needs a snapshot.
+@Tag("cluster")
 final class ReseedTest {
 
     private final TestCluster cluster;
