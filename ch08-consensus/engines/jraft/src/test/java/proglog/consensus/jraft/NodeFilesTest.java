@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
@@ -183,6 +184,92 @@ final class NodeFilesTest {
         assertThatThrownBy(() -> empty.recover(config, "new"))
                 .isInstanceOf(IOException.class)
                 .hasMessage(target + " holds no entries to recover");
+    }
+
+    @Test
+    void letsRetentionGoOnAfterLinkingASnapshot() throws IOException {
+        node.linkSnapshot(copy);
+
+        assertThat(SnapshotLinks.REPLACING.isHeldByCurrentThread()).isFalse();
+    }
+
+    @Test
+    void reportsTheLastEntry() throws IOException {
+        assertThat(node.lastEntry(ConsensusConfig.of(A, source)))
+                .isEqualTo(new NodeFiles.LastEntry(3, 100));
+    }
+
+    @Test
+    void recoversInTheRequestedTermUnlessTheNodeHasReachedIt() throws IOException {
+        ConsensusConfig config = ConsensusConfig.of(A, source);
+
+        assertThat(node.recoverInTerm(config, "new", 9).term()).isEqualTo(9);
+
+        StableStore.open(source).setTerm(12);
+        assertThat(node.recoverInTerm(config, "newer", 12).term()).isEqualTo(13);
+    }
+
+    @Test
+    void beginsARecoveredClusterWithTheGivenCommands() throws IOException {
+        Bytes command = Bytes.wrap(Logs.command(0, 0, 9));
+
+        node.recover(ConsensusConfig.of(A, source), "new", List.of(command));
+
+        assertEndsWith(source, command);
+    }
+
+    @Test
+    void beginsARestoredClusterWithTheGivenCommands() throws IOException {
+        Bytes command = Bytes.wrap(Logs.command(0, 0, 9));
+
+        restore(SavedSnapshot.take(copy, 30), List.of(command));
+
+        assertEndsWith(target, command);
+    }
+
+    @Test
+    void restoresALogWhoseFrontWasDeleted() throws IOException {
+        SavedSnapshot saved = SavedSnapshot.take(copy, 30);
+        saved.deleteSegment(1);
+
+        assertThat(restore(saved, List.of()).offsets()).isEqualTo(new OffsetRange(10, 30));
+    }
+
+    @Test
+    void restoresTheCompactedPartIntoTheLogButNotTheState() throws IOException {
+        SavedSnapshot saved = SavedSnapshot.take(copy, 30);
+        saved.deleteSegment(1);
+        saved.compact(new OffsetRange(2, 10));
+
+        assertThat(restore(saved, List.of()).offsets()).isEqualTo(new OffsetRange(2, 30));
+        assertThat(target.resolve("log/state")).doesNotExist();
+    }
+
+    @Test
+    void restoresNoLogThatDoesNotMatchTheState() throws IOException {
+        SavedSnapshot saved = SavedSnapshot.take(copy, 30);
+        saved.writeState(new SnapshotState(30, 2, 30, false));
+
+        assertThatThrownBy(() -> restore(saved, List.of()))
+                .isInstanceOf(CorruptLogException.class)
+                .hasMessageContaining("entry 30: expected term 2");
+    }
+
+    private static void assertEndsWith(Path directory, Bytes command) {
+        try (RaftLog log = Logs.open(directory)) {
+            RaftEntry last = log.entry(log.nextIndex() - 1);
+            assertThat(last.payload()).isEqualTo(command);
+            assertThat(last.header().term()).isEqualTo(4);
+        }
+    }
+
+    private NodeFiles.Held restore(SavedSnapshot saved, List<Bytes> commands) throws IOException {
+        NodeFiles restored = new NodeFiles(target);
+        Path incoming = restored.beginRestore();
+        for (String name : saved.names()) {
+            Files.copy(saved.file(name), incoming.resolve(name));
+        }
+        return restored.finishRestore(ConsensusConfig.of(B, target), "theirs", commands);
     }
 
     private NodeFiles.Held restore(NodeFiles restored) throws IOException {

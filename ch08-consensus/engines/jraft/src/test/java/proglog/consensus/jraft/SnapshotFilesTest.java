@@ -19,7 +19,9 @@ import proglog.CommitLogException;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.OffsetRange;
 import proglog.consensus.CommandLog;
+import proglog.storage.SealedStore;
 
 /// A snapshot includes its log, which is checked before it is used.
 final class SnapshotFilesTest {
@@ -266,6 +268,62 @@ final class SnapshotFilesTest {
             new SegmentedLogStorage(log).truncatePrefix(501);
             assertHolds(log, 500);
         }
+    }
+
+    @Test
+    void keepsAnInterruptThatEndsTheWaitForTheEntry() {
+        try (RaftLog log = Logs.open(root.resolve("empty"))) {
+            Thread.currentThread().interrupt();
+
+            Throwable thrown = catchThrowable(() -> save(log, 1));
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(thrown).hasMessage("interrupted while waiting for entry 1");
+        }
+    }
+
+    @Test
+    void givesALogItsLostCompactedPartBack() throws IOException {
+        SavedSnapshot saved = SavedSnapshot.take(root, 30);
+        saved.compact(new OffsetRange(2, 10));
+        try (RaftLog log = Logs.open(root)) {
+            new SnapshotFiles(log).load(saved.directory(), saved.names(), 30, 3).close();
+
+            assertThat(log.front().compacted().map(SealedStore::offsets))
+                    .contains(new OffsetRange(2, 10));
+        }
+    }
+
+    @Test
+    void givesALogNoCompactedPartThatEndsBeforeItsFirstSegment() throws IOException {
+        SavedSnapshot saved = SavedSnapshot.take(root, 30);
+        saved.compact(new OffsetRange(2, 9));
+        try (RaftLog log = Logs.open(root)) {
+            log.front().trim(20);
+            log.expireBefore(25);
+
+            new SnapshotFiles(log).load(saved.directory(), saved.names(), 30, 3).close();
+
+            assertThat(log.front().compacted()).isEmpty();
+            assertThat(root.resolve("log/compacted.tmp")).doesNotExist();
+        }
+    }
+
+    @Test
+    void tellsAStateOfALaterVersionFromACorruptOne() throws IOException {
+        Path file = snapshot.resolve(SnapshotState.FILE);
+        new SnapshotState(1, 1, 1, false).write(file, _ -> {});
+        byte[] bytes = Files.readAllBytes(file);
+
+        bytes[7] = 3; // the version
+        Files.write(file, bytes);
+        assertThatThrownBy(() -> SnapshotState.read(file))
+                .isInstanceOf(LogUnavailableException.class)
+                .hasMessageContaining("is of version 3");
+
+        bytes[0] = 0; // the magic
+        Files.write(file, bytes);
+        assertThatThrownBy(() -> SnapshotState.read(file)).isInstanceOf(CorruptLogException.class);
     }
 
     private static String lastStore(List<String> names) {

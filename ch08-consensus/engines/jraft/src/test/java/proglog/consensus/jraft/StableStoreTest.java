@@ -92,4 +92,26 @@ final class StableStoreTest {
                 .hasMessageContaining("an earlier vote could not be stored");
         assertThat(StableStore.open(directory).getVotedFor().isEmpty()).isTrue();
     }
+
+    @Test
+    void writesAVoteIntoReservedSpaceAndReservesSpaceForTheNext() throws IOException {
+        StableStore store = StableStore.open(directory);
+        Path room = directory.resolve("vote.room");
+        Path reserved = Files.createLink(directory.resolve("reserved"), room);
+
+        store.setTerm(7);
+
+        assertThat(Files.isSameFile(file, reserved)).isTrue();
+        assertThat(room).isNotEmptyFile();
+    }
+
+    @Test
+    void aStoredVoteDoesNotCountAsAStalledWrite() throws IOException {
+        StableStore store = StableStore.open(directory);
+        store.setTerm(7);
+
+        for (int look = 0; look < 2; look++) { // a stall shows at the second look
+            assertThat(store.calls().standsStill()).isFalse();
+        }
+    }
 }

@@ -1,0 +1,105 @@
+package proglog.consensus.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.CorruptLogException;
+import proglog.OffsetRange;
+import proglog.storage.SealedStore;
+
+/// The log of a received snapshot replaces a node's log only if it is whole and still needed.
+final class StagedLogTest {
+
+    private final SavedSnapshot snapshot;
+    private final RaftLog log;
+    private final Path staged;
+
+    StagedLogTest(@TempDir Path root) throws IOException {
+        this.snapshot = SavedSnapshot.take(root.resolve("leader"), 30);
+        this.log = Logs.open(root.resolve("follower"));
+        this.staged = root.resolve("follower/log.new");
+    }
+
+    @AfterEach
+    void close() {
+        log.close();
+    }
+
+    @Test
+    void isDeletedIfItsRecordsDoNotMatchTheState() throws IOException {
+        snapshot.writeState(new SnapshotState(30, 3, 29, false));
+
+        assertThatThrownBy(this::load)
+                .isInstanceOf(CorruptLogException.class)
+                .hasMessageContaining("entry 30: expected term 3 and 29 records");
+        assertThat(staged).doesNotExist();
+    }
+
+    @Test
+    void waitsForTheIndexOfItsOwnSnapshot() throws IOException {
+        load();
+
+        assertThat(log.staged().install(29)).isFalse();
+        assertThat(log.staged().install(30)).isTrue();
+        assertThat(log.nextIndex()).isEqualTo(31);
+    }
+
+    @Test
+    void isDeletedAtTheIndexOfALaterSnapshot() throws IOException {
+        load();
+
+        assertThat(log.staged().install(31)).isFalse();
+        assertThat(staged).doesNotExist();
+        assertThat(log.nextIndex()).isEqualTo(1);
+    }
+
+    @Test
+    void isPendingIfItEndsAtTheFirstIndexOfTheLog() throws IOException {
+        log.staged().stage(snapshot.directory(), List.of(SavedSnapshot.store(1)), 1, 3, 1);
+
+        assertThat(log.staged().isPending()).isTrue();
+    }
+
+    @Test
+    void isInstalledByAnotherThreadThanTheOneThatKeptIt() throws IOException {
+        load();
+        log.staged().discardIfObsolete();
+
+        var installing = new FutureTask<>(() -> log.staged().install(30));
+        Thread.startVirtualThread(installing);
+
+        assertThat(installing).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(true);
+    }
+
+    @Test
+    void hasTheCompactedPartOfTheSnapshotButNotItsState() throws IOException {
+        snapshot.compact(new OffsetRange(0, 10));
+
+        load();
+
+        assertThat(staged.resolve(SealedStore.NAME)).exists();
+        assertThat(staged.resolve(SnapshotState.FILE)).doesNotExist();
+    }
+
+    @Test
+    void isNotBuiltFromASnapshotThatHasLostItsCompactedPart() throws IOException {
+        snapshot.writeState(new SnapshotState(30, 3, 30, true));
+
+        assertThatThrownBy(this::load)
+                .isInstanceOf(CorruptLogException.class)
+                .hasMessageContaining("expected a compacted part");
+        assertThat(staged).doesNotExist();
+    }
+
+    private void load() throws IOException {
+        new SnapshotFiles(log).load(snapshot.directory(), snapshot.names(), 30, 3).close();
+    }
+}
