@@ -1,6 +1,7 @@
 package proglog.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,6 +107,31 @@ final class WriteRetryTest {
                 assertThat(appending.failure()).isInstanceOf(LogUnavailableException.class);
             }
             clear();
+        }
+    }
+
+    @Test
+    void isOverOnceItIsStopped() {
+        WriteRetry retry = new WriteRetry();
+        assertThat(retry.isOver()).isFalse();
+
+        retry.stop();
+
+        assertThat(retry.isOver()).isTrue();
+    }
+
+    @Test
+    void anInterruptEndsTheRetriesAndStaysSet() {
+        try (RaftLog log = Logs.open(directory)) {
+            log.retry().limitBy(_ -> Optional.of("the disk is full"));
+            log.retry()
+                    .onObstacle(() -> {
+                        log.retry().limitBy(_ -> Optional.empty()); // a retry would succeed
+                        Thread.currentThread().interrupt();
+                    });
+
+            assertThatThrownBy(() -> Logs.append(log, 1, 1)).hasMessage("the disk is full");
+            assertThat(Thread.interrupted()).isTrue();
         }
     }
 }
