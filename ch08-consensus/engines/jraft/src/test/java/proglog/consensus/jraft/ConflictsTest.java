@@ -151,6 +151,94 @@ final class ConflictsTest {
         assertThat(afterRestart()).isEqualTo(Applied.NONE);
     }
 
+    @Test
+    void aNodeThatKnowsOfNoCommitWritesNoMark(@TempDir Path empty) throws IOException {
+        try (RaftLog other = Logs.open(empty)) {
+            CommitMark.open(empty, other).close();
+        }
+
+        assertThat(empty.resolve("commit")).doesNotExist();
+    }
+
+    @Test
+    void aNodeThatStopsWritesEvenAnUnchangedMark() throws IOException {
+        mark.close();
+        CommitMark unchanged = CommitMark.open(folder, log);
+        Files.write(folder.resolve("commit"), new byte[30]);
+
+        unchanged.close();
+
+        assertThat(afterRestart()).isEqualTo(new Applied(6, 2));
+    }
+
+    @Test
+    void aRejectionNamesTheConflictingEntry() {
+        assertThat(conflicts.refusal(entries(3, 6, 3)).orElseThrow())
+                .startsWith("the leader's entry 6 conflicts");
+        assertThat(conflicts.refusal(entries(3, 3, 2, 2, 3)).orElseThrow())
+                .startsWith("the leader's entry 5 conflicts");
+    }
+
+    @Test
+    void aCandidateOfTheSameTermOrThatReachesTheMarkIsLeftToRaft() {
+        var sameTerm = RequestVoteRequest.newBuilder().setLastLogTerm(2).setLastLogIndex(5);
+        var atMark = RequestVoteRequest.newBuilder().setLastLogTerm(3).setLastLogIndex(6);
+
+        assertThat(conflicts.refusal(sameTerm.buildPartial())).isEmpty();
+        assertThat(conflicts.refusal(atMark.buildPartial())).isEmpty();
+    }
+
+    @Test
+    void anEntryBelowTheMarkMustHaveTheTermThatItHasInTheLog() {
+        Logs.append(log, 3, 2);
+        log.committed().applies(12, 3);
+
+        assertThat(conflicts.refusal(offer(5, 2))).isEmpty();
+        assertThat(conflicts.refusal(offer(5, 1))).isPresent();
+        assertThat(conflicts.refusal(offer(5, 3))).isPresent();
+    }
+
+    @Test
+    void aDeletedEntryMayHaveAnyTermUpToThatOfTheMark() {
+        log.files().roll();
+        Logs.append(log, 3, 2);
+        log.committed().applies(12, 3);
+        log.files().truncatePrefix(11);
+
+        assertThat(conflicts.refusal(offer(5, 1))).isEmpty();
+        assertThat(conflicts.refusal(offer(5, 3))).isEmpty();
+        assertThat(conflicts.refusal(offer(5, 4))).isPresent();
+    }
+
+    @Test
+    void aSnapshotMayChangeTheVotersInTheTermOfTheMark() throws IOException {
+        log.append(List.of(Logs.configuration(11, 2, "a:1,b:1")));
+
+        checkSnapshot(log);
+
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void theLastEntryOfASnapshotMayNotReplaceTheMarkedEntry() {
+        try (RaftLog leader = Logs.open(folder.resolve("leader"))) {
+            leader.append(List.of(Logs.configuration(1, 2, "a:1")));
+            Logs.append(leader, 2, 4);
+            leader.append(List.of(Logs.configuration(6, 3, "a:1")));
+
+            assertThatIOException()
+                    .isThrownBy(() -> checkSnapshot(leader))
+                    .withMessageStartingWith("the leader's entry 6 conflicts");
+        }
+    }
+
+    @Test
+    void aSnapshotMayNotBeginATermAtTheMarkEvenIfThatEntryIsDeleted() {
+        assertThatIOException().isThrownBy(() -> checkSnapshot(6, 60));
+
+        assertThat(reported).hasSize(1);
+    }
+
     // What the file says to a log with the same terms that has applied nothing yet.
     private Applied afterRestart() {
         Path copy = folder.resolve("restarted");
@@ -166,7 +254,6 @@ final class ConflictsTest {
     /// Checks the snapshot of a leader whose term 3 begins at `change`, and whose retention may
     /// have deleted the entries before `first`.
     private void checkSnapshot(int change, long first) throws IOException {
-        Path target = Files.createTempDirectory(folder, "snapshot");
         try (RaftLog leader = Logs.open(Files.createTempDirectory(folder, "leader"))) {
             leader.append(List.of(Logs.configuration(1, 2, "a:1")));
             Logs.append(leader, 2, change - 2);
@@ -180,17 +267,22 @@ final class ConflictsTest {
                         return files;
                     });
             assertThat(leader.firstIndex() > 7).isEqualTo(first > 1);
-            long last = leader.nextIndex() - 1;
-            Set<String> names =
-                    new HashSet<>(
-                            new SnapshotFiles(leader)
-                                    .save(target, last, _ -> {}, Deadline.never()));
-            LocalSnapshotMetaTable list = new LocalSnapshotMetaTable(new RaftOptions());
-            list.setMeta(offer(last, 3).getMeta());
-            list.saveToFile(target.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString());
-            names.add(Snapshot.JRAFT_SNAPSHOT_META_FILE);
-            conflicts.checkSnapshot(target, names);
+            checkSnapshot(leader);
         }
+    }
+
+    private void checkSnapshot(RaftLog leader) throws IOException {
+        Path target = Files.createTempDirectory(folder, "snapshot");
+        long last = leader.nextIndex() - 1;
+        Set<String> names =
+                new HashSet<>(
+                        new SnapshotFiles(leader)
+                                .save(target, last, _ -> {}, Deadline.never()));
+        LocalSnapshotMetaTable list = new LocalSnapshotMetaTable(new RaftOptions());
+        list.setMeta(offer(last, leader.term(last)).getMeta());
+        list.saveToFile(target.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString());
+        names.add(Snapshot.JRAFT_SNAPSHOT_META_FILE);
+        conflicts.checkSnapshot(target, names);
     }
 
     private static AppendEntriesRequest entries(

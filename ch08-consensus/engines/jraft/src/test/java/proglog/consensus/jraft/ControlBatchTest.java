@@ -11,7 +11,9 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import proglog.Background;
 import proglog.consensus.TestNode;
 
 final class ControlBatchTest {
@@ -45,5 +47,27 @@ final class ControlBatchTest {
             assertThatThrownBy(() -> ControlBatch.METHOD.parseRequest(truncated))
                     .isInstanceOf(UncheckedIOException.class);
         }
+    }
+
+    @Test
+    void aLoneItemIsSentOnceAfterItsLinger() {
+        List<ControlBatch> sent = new CopyOnWriteArrayList<>();
+        var sender = new ControlBatch.Sender(sent::add);
+
+        sender.add(item("a"), Duration.ofMillis(1));
+        Background.until(() -> sent.size() == 1);
+        sender.add(item("b"), Duration.ZERO);
+        Background.until(() -> sent.size() == 2);
+
+        assertThat(sent.getFirst().items()).containsExactly(item("a"));
+        assertThat(sent.getLast().items()).containsExactly(item("b"));
+    }
+
+    @Test
+    void rejectsAnItemWithAnEmptyFrame() {
+        InputStream item = new ByteArrayInputStream(new byte[] {0, 1, 'a', 0, 0, 0, 0});
+
+        assertThatThrownBy(() -> ControlBatch.METHOD.parseRequest(item))
+                .hasRootCauseMessage("a frame of 0 bytes");
     }
 }

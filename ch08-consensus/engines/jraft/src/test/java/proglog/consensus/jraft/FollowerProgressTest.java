@@ -144,6 +144,83 @@ final class FollowerProgressTest {
         assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
     }
 
+    @Test
+    void theOfferOfALaterSnapshotEndsTheEarlierDownload() {
+        DownloadProgress earlier = offer();
+
+        assertThat(progress.offered(SNAPSHOT + 10, MB, now).isOver()).isFalse();
+        assertThat(earlier.isOver()).isTrue();
+    }
+
+    @Test
+    void oneFailedDownloadIsToleratedHoweverLateItComes() {
+        pass(1_000);
+        progress.ended(offer(), false, now);
+
+        assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
+    }
+
+    @Test
+    void aFollowerNeedsNoEntryOfTheOfferedSnapshot() {
+        offer();
+
+        assertThat(needs(SNAPSHOT, 10)).isFalse();
+        assertThat(needs(SNAPSHOT + 1, 10)).isTrue();
+    }
+
+    @Test
+    void aFollowerIsReseededUntilItHasPassedALaterSnapshot() {
+        assertThat(progress.isReseeded()).isFalse();
+        progress.ended(offer(), true, now);
+
+        assertThat(needs(SNAPSHOT + 1, 60)).isFalse();
+        assertThat(needs(100, 100)).isTrue();
+        assertThat(progress.isReseeded()).isTrue();
+
+        assertThat(needs(100, 101)).isFalse();
+        assertThat(progress.isReseeded()).isFalse();
+    }
+
+    @Test
+    void aFollowerStallsAfterTwoSeconds() {
+        assertThat(needs(100, 10)).isTrue();
+        now += TimeUnit.SECONDS.toNanos(2) - 1;
+        assertThat(needs(100, 10)).isTrue();
+
+        now++;
+
+        assertThat(needs(100, 10)).isFalse();
+    }
+
+    @Test
+    void aReseededFollowerAdvancesOnlyBeyondItsSnapshot() {
+        offer();
+        now += DownloadProgress.STILL_NANOS;
+
+        assertThat(needs(100, SNAPSHOT)).isFalse();
+        assertThat(needs(100, SNAPSHOT + 1)).isTrue();
+    }
+
+    @Test
+    void failedDownloadsCountUntilEntriesBringTheFollowerBeyondTheSnapshot() {
+        progress.ended(offer(), false, now);
+        pass(2);
+        progress.ended(offer(), false, now);
+
+        assertThat(needs(100, SNAPSHOT)).isFalse();
+        assertThat(needs(100, SNAPSHOT + 1)).isTrue();
+    }
+
+    @Test
+    void aLagWithinTheSlackDoesNotLimitALaterLag() {
+        lagBytes = SLACK_BYTES;
+        assertThat(needs(100, 10)).isTrue();
+
+        lagBytes = 10 * SLACK_BYTES;
+
+        assertThat(needs(100, 11)).isTrue();
+    }
+
     private DownloadProgress offer() {
         return progress.offered(SNAPSHOT, 200L * MB, now);
     }

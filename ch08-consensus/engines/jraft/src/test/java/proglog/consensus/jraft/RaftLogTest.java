@@ -3,16 +3,23 @@ package proglog.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Bytes;
 import proglog.Deadline;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.consensus.CommandLog;
 import proglog.consensus.StoredEntry;
+import proglog.consensus.TestNode;
+import proglog.storage.SealedStore;
 import proglog.storage.SegmentInfo;
 
 /// Entries with the offsets and times of their records, on the disk.
@@ -271,6 +278,121 @@ final class RaftLogTest {
         }
         try (RaftLog log = Logs.open(directory)) {
             assertThat(log.configurations()).extracting(RaftEntry::index).containsExactly(21L);
+        }
+    }
+
+    @Test
+    void opensAndClosesItsCompactedPart() throws IOException {
+        Logs.open(directory).close();
+        Path file = LogFiles.current(directory).resolve(SealedStore.NAME);
+        try (SealedStore.Writer writer = SealedStore.Writer.create(file)) {
+            writer.seal(new OffsetRange(0, 5), Bytes.wrap(new byte[1]));
+        }
+
+        SealedStore part;
+        try (RaftLog log = Logs.open(directory)) {
+            part = log.front().compacted().orElseThrow();
+            assertThat(part.offsets()).isEqualTo(new OffsetRange(0, 5));
+            assertThat(part.read(part.summaryPosition()).length()).isPositive();
+        }
+
+        assertThatThrownBy(() -> part.read(part.summaryPosition())).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void releasesItsDirectoryIfItCannotOpen() throws IOException {
+        Logs.open(directory).close();
+        Path file = LogFiles.current(directory).resolve(SealedStore.NAME);
+        Files.write(file, new byte[100]);
+        assertThatThrownBy(() -> Logs.open(directory)).hasMessageContaining(SealedStore.NAME);
+        Files.delete(file);
+        try (RaftLog log = Logs.open(directory)) {
+            assertThat(log.nextIndex()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void storesUpToOneMebibyteAtOnce() {
+        try (RaftLog log = Logs.open(directory)) {
+            List<Long> told = new ArrayList<>();
+            log.onStored(told::add);
+
+            log.append(
+                    List.of(
+                            Logs.data(1, 1, 1, 1, 512 * 1024),
+                            Logs.data(2, 1, 1, 2, 512 * 1024),
+                            Logs.data(3, 1, 1, 3, 10)));
+
+            assertThat(told).containsExactly(3L, 4L);
+        }
+    }
+
+    @Test
+    void aNewSegmentSizeAppliesToTheNextAppends() {
+        try (RaftLog log = Logs.open(directory)) {
+            log.change(new RaftLogSettings(100_000, Long.MAX_VALUE, Logs.SMALL.retainAge()));
+
+            Logs.append(log, 1, 50);
+            Logs.append(log, 1, 50);
+
+            assertThat(log.segments()).hasSize(1);
+        }
+    }
+
+    @Test
+    void expiresTrimmedSegmentsWithoutAnAppend() {
+        try (RaftLog log = Logs.open(directory)) {
+            Logs.append(log, 1, 5);
+            log.files().roll();
+            Logs.append(log, 1, 5);
+            log.releasePrefix(11);
+            log.front().trim(5);
+            log.expire();
+            assertThat(log.firstIndex()).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void keepsTheEntryThatHasTheNumberOfDeletedRecords() {
+        try (RaftLog log = Logs.open(directory)) {
+            Logs.append(log, 1, 5);
+            log.files().roll();
+            Logs.append(log, 1, 5);
+            log.files().truncatePrefix(6);
+
+            assertThatThrownBy(() -> log.truncateSuffix(6))
+                    .hasMessage("cannot truncate from entry 6 on: entries below 7 are committed");
+        }
+    }
+
+    @Test
+    void aReplacedEntryDoesNotCountAsStored() {
+        try (RaftLog log = Logs.open(directory)) {
+            Logs.append(log, 1, 1);
+            log.committed().applies(1, 2);
+
+            assertThatThrownBy(() -> log.awaitStored(1, Deadline.after(Duration.ZERO)))
+                    .hasMessage("the disk still has a replaced entry at index 1");
+        }
+    }
+
+    @Test
+    void anotherThreadMayAppendToAnInstalledLogWhoseEntriesAreReleased() throws IOException {
+        Path source = directory.resolve("leader");
+        try (RaftLog leader = Logs.open(source)) {
+            Logs.append(leader, 1, 5);
+            leader.files().roll();
+            Logs.append(leader, 1, 5);
+        }
+        try (RaftLog log = Logs.open(directory)) {
+            Files.move(LogFiles.current(source), directory.resolve("log.new"));
+            log.installStaged();
+            log.front().trim(5);
+
+            TestNode.get(CompletableFuture.runAsync(() -> Logs.append(log, 2, 1)));
+
+            assertThat(log.firstIndex()).isEqualTo(6);
+            assertThat(log.nextIndex()).isEqualTo(12);
         }
     }
 }

@@ -16,11 +16,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.consensus.PeerLink;
 
 /// Raft's messages can be encoded and decoded; no others can.
 final class RpcFrameTest {
@@ -162,6 +164,34 @@ final class RpcFrameTest {
             byte[] part = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> parse(part)).isInstanceOf(UncheckedIOException.class);
         }
+    }
+
+    @Test
+    void anEmptyNameIsOfAnUnknownKind() {
+        assertThatThrownBy(() -> parse(new byte[Long.BYTES + 1]))
+                .hasRootCauseMessage("a message of an unknown kind");
+    }
+
+    @Test
+    void aLinkCarriesTheBytesOfEntriesApartFromTheirRequest() throws IOException {
+        ByteString entries = ByteString.copyFromUtf8("entries");
+        RpcFrame frame = new RpcFrame(42, heartbeat().toBuilder().setData(entries).build());
+
+        PeerLink.Frame sent = frame.forLink("ours");
+
+        assertThat(sent.head()).isEqualTo(ByteBuffer.wrap(new RpcFrame(42, heartbeat()).encode()));
+        assertThat(sent.data()).isEqualTo(entries.asReadOnlyByteBuffer());
+        assertThat(RpcFrame.of(sent)).isEqualTo(frame);
+    }
+
+    @Test
+    void aLinkCarriesOtherMessagesInTheHeadAlone() throws IOException {
+        RpcFrame frame = new RpcFrame(42, PING);
+
+        PeerLink.Frame sent = frame.forLink("ours");
+
+        assertThat(sent.data().remaining()).isZero();
+        assertThat(RpcFrame.of(sent)).isEqualTo(frame);
     }
 
     private static AppendEntriesRequest heartbeat() {

@@ -222,4 +222,39 @@ final class SegmentedLogStorageTest {
         assertThat(configurations.getLastConfiguration().getId()).isEqualTo(new LogId(103, 1));
         assertThat(configurations.getLastConfiguration().getOldConf().isEmpty()).isTrue();
     }
+
+    @Test
+    void doesNotStartOnAClosedLog() {
+        log.close();
+
+        assertThat(storage.init(new LogStorageOptions())).isFalse();
+        assertThat(log.failure()).isDone();
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // JRaft's interface still has the method
+    void knowsTheTermOfAStoredEntry() {
+        storage.appendEntry(data(1, 7));
+
+        assertThat(storage.getTerm(1)).isEqualTo(7);
+        assertThat(storage.getTerm(2)).isZero();
+    }
+
+    @Test
+    void countsTheEntriesThatWereStoredBeforeAFailure() {
+        LogEntry wholeBatch = data(1, 1);
+        wholeBatch.setData(ByteBuffer.wrap(Logs.command(1, 1, 1024 * 1024)));
+
+        assertThat(storage.appendEntries(List.of(wholeBatch, data(3, 1)))).isEqualTo(1);
+        assertThat(storage.getLastLogIndex()).isEqualTo(1);
+    }
+
+    @Test
+    void doesNotTruncateReleasedEntries() {
+        storage.appendEntries(data(1, 10, 1));
+        storage.truncatePrefix(6);
+
+        assertThat(storage.truncateSuffix(4)).isFalse();
+        assertThat(storage.getLastLogIndex()).isEqualTo(10);
+    }
 }

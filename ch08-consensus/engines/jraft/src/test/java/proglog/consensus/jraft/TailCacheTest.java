@@ -73,6 +73,38 @@ final class TailCacheTest {
         assertThat(held(0, 5000)).hasSize(13);
     }
 
+    @Test
+    void aSmallCacheKeepsOnlyTheHeaderOfAnEntryThatDoesNotFit() {
+        newest.shrink();
+        add(1, MIB / 4 - EntryHeader.BYTES);
+        assertThat(held(0, 10)).containsExactly(1);
+
+        RaftEntry large = add(2, MIB / 4 - EntryHeader.BYTES + 1);
+
+        assertThat(held(0, 10)).isEmpty();
+        assertThat(newest.header(1)).isEmpty();
+        assertThat(newest.header(2)).contains(large.header());
+    }
+
+    @Test
+    void theHeaderOfAnOversizedEntryOutlastsTheNextEntry() {
+        newest.shrink();
+        RaftEntry large = add(1, MIB);
+
+        add(2, 10);
+
+        assertThat(newest.oversized(1)).contains(large.header());
+    }
+
+    @Test
+    void holdsAsManyEntriesWhereverItBegins() {
+        for (long index = 500; index < 1524; index++) {
+            add(index, 0);
+        }
+
+        assertThat(held(0, 5000)).hasSize(1024);
+    }
+
     private RaftEntry add(long index, int payloadBytes) {
         byte[] value = new byte[EntryHeader.BYTES + payloadBytes];
         new EntryHeader(EntryKind.DATA, 1, 1, index - 1, index, 0).encode(value);

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -104,5 +105,99 @@ final class WorkersTest {
 
         assertThat(TestNode.get(other)).isEqualTo("ran");
         timer.stop();
+    }
+
+    @Test
+    void isIdleOnlyWithoutTasks() {
+        Workers workers = new Workers("test", 1, Duration.ofHours(1));
+        assertThat(workers.isIdle()).isTrue();
+
+        workers.execute(lock::join);
+        assertThat(workers.isIdle()).isFalse();
+
+        unlock();
+        Background.until(workers::isIdle);
+    }
+
+    @Test
+    void anIdleThreadWaitsForTheNextTask() {
+        Workers workers = new Workers("test", 1, Duration.ofHours(1));
+        Thread first = TestNode.get(CompletableFuture.supplyAsync(Thread::currentThread, workers));
+        Background.until(() -> first.getState() == Thread.State.TIMED_WAITING);
+
+        assertThat(TestNode.get(CompletableFuture.supplyAsync(Thread::currentThread, workers)))
+                .isSameAs(first);
+    }
+
+    @Test
+    void theInterruptOfATaskDoesNotReachTheNextTask() {
+        Workers workers = new Workers("test", 1, Duration.ofHours(1));
+
+        workers.execute(() -> Thread.currentThread().interrupt());
+
+        assertThat(TestNode.get(CompletableFuture.supplyAsync(Thread::interrupted, workers)))
+                .isFalse();
+    }
+
+    @Test
+    void aSecondThreadStartsOnlyWhenTheQueueHasFallenBehind() {
+        AtomicInteger created = new AtomicInteger();
+        ThreadFactory counting =
+                work -> {
+                    created.incrementAndGet();
+                    return Thread.ofPlatform().daemon().unstarted(work);
+                };
+        Workers workers = new Workers(counting, 2, Duration.ofHours(1));
+        CompletableFuture<Void> running = new CompletableFuture<>();
+        workers.execute(() -> {
+            running.complete(null);
+            lock.join();
+        });
+        TestNode.get(running);
+
+        CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> {}, workers);
+        assertThat(created).hasValue(1);
+
+        Background.until(() -> {
+            workers.execute(() -> {});
+            return waiting.isDone();
+        });
+        assertThat(created).hasValue(2);
+    }
+
+    @Test
+    void aTaskMayWaitForATaskThatItHasAdded() {
+        Workers workers = new Workers("test", 1, Duration.ofMillis(10));
+
+        var outer =
+                CompletableFuture.supplyAsync(
+                        () -> CompletableFuture.supplyAsync(() -> "ran", workers).join(), workers);
+
+        assertThat(TestNode.get(outer)).isEqualTo("ran");
+    }
+
+    @Test
+    void theThreadsDoubleWhileAllAreBlocked() {
+        CompletableFuture<Void> queued = new CompletableFuture<>();
+        AtomicInteger created = new AtomicInteger();
+        List<Integer> sizes = new CopyOnWriteArrayList<>(); // of the pool, as each thread begins
+        ThreadFactory counting =
+                work -> {
+                    created.incrementAndGet();
+                    return Thread.ofPlatform().daemon().unstarted(() -> {
+                        sizes.add(created.get());
+                        queued.join();
+                        work.run();
+                    });
+                };
+        Workers workers = new Workers(counting, 1, Duration.ofMillis(1));
+        for (int i = 0; i < 8; i++) {
+            workers.execute(lock::join);
+        }
+
+        queued.complete(null);
+
+        Background.until(() -> sizes.size() == 8);
+        assertThat(sizes).containsExactly(1, 2, 4, 4, 8, 8, 8, 8);
     }
 }

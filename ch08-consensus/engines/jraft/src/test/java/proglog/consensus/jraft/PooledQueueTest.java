@@ -1,0 +1,254 @@
+package proglog.consensus.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alipay.sofa.jraft.core.FSMCallerImpl;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
+import com.lmax.disruptor.ExceptionHandler;
+import com.lmax.disruptor.dsl.Disruptor;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import proglog.Background;
+import proglog.consensus.TestNode;
+
+/// The node is a fake that has real Disruptor queues, in fields with JRaft's names.
+final class PooledQueueTest {
+
+    private final FakeNode node = new FakeNode();
+    private final Events proposals = node.applyDisruptor;
+    private final Events writes = node.logManager.disruptor();
+    private final Events commits = node.fsmCaller.disruptor;
+    private final List<Events> queues =
+            List.of(proposals, writes, commits, node.readOnlyService.readIndexDisruptor);
+    private final CompletableFuture<Void> lock = new CompletableFuture<>();
+    private Runnable stop = () -> {};
+
+    @BeforeAll
+    static void sizeJRaft() {
+        JRaftOptions.size();
+    }
+
+    @AfterEach
+    void stopNode() {
+        lock.complete(null);
+        awaitEndOfOwnThreads();
+        stop.run();
+    }
+
+    @Test
+    void endsTheTimerForReads() {
+        replaceThreads();
+
+        assertThat(node.readOnlyService.scheduledExecutorService.isShutdown()).isTrue();
+    }
+
+    @Test
+    void eachQueueHandlesMoreEventsThanItHoldsOnceAndInOrder() {
+        replaceThreads();
+
+        for (Events queue : queues) {
+            for (int i = 0; i < 20; i++) {
+                TestNode.get(queue.nextThread());
+            }
+            assertThat(queue.handled).isEqualTo(LongStream.range(0, 20).boxed().toList());
+        }
+    }
+
+    @Test
+    void eventsThatArriveDuringABatchFormTheNextBatch() {
+        replaceThreads();
+
+        proposals.add(() -> {
+            for (int i = 0; i < 3; i++) {
+                proposals.add(() -> {});
+            }
+        });
+
+        Background.until(() -> proposals.handled.size() >= 4);
+        assertThat(proposals.batchEnds).containsExactly(0L, 3L);
+    }
+
+    @Test
+    void consecutiveWritesStayOnOneThreadThatMayBlock() {
+        replaceThreads();
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+
+        writes.add(() -> {
+            threads.add(Thread.currentThread());
+            writes.add(() -> threads.add(Thread.currentThread()));
+        });
+
+        Background.until(() -> threads.size() == 2);
+        assertThat(threads.getLast()).isSameAs(threads.getFirst());
+        assertThat(threads.getLast().getName()).startsWith("raft-io-");
+    }
+
+    @Test
+    void jraftKnowsWhichThreadAppliesEntries() {
+        replaceThreads();
+
+        var isKnown =
+                CompletableFuture.supplyAsync(
+                        () -> Thread.currentThread().equals(node.fsmCaller.fsmThread),
+                        commits::add);
+
+        assertThat(TestNode.get(isKnown)).isTrue();
+    }
+
+    @Test
+    void aFailureGoesToTheExceptionHandlerAndTheQueueContinues() {
+        replaceThreads();
+        var failure = new IllegalStateException("on purpose");
+
+        proposals.add(() -> {
+            throw failure;
+        });
+        TestNode.get(proposals.nextThread());
+
+        assertThat(proposals.failures).containsExactly(failure);
+    }
+
+    @Test
+    void handlesNoFurtherBatchAfterTheStop() {
+        replaceThreads();
+
+        proposals.add(() -> {
+            stop.run();
+            proposals.add(() -> {});
+        });
+
+        Background.until(() -> !proposals.handled.isEmpty() && GroupThreads.WORKERS.isIdle());
+        assertThat(proposals.handled).containsExactly(0L);
+    }
+
+    @Test
+    void waitsForTheEventOfJRaftsThreadEvenIfInterrupted() {
+        proposals.add(lock::join);
+        Background.until(() -> proposals.handled.size() == 1);
+        proposals.interruptsFirstHalt = true;
+
+        stop = PooledQueue.replaceThreadsOf(node);
+        CompletableFuture<Thread> next = proposals.nextThread();
+        Background.until(() -> proposals.halts.get() >= 3);
+        assertThat(next).isNotDone();
+        lock.complete(null);
+
+        assertThat(TestNode.get(next).getName()).startsWith("raft-worker-");
+        assertThat(proposals.handled).containsExactly(0L, 1L);
+    }
+
+    private void replaceThreads() {
+        stop = PooledQueue.replaceThreadsOf(node);
+        awaitEndOfOwnThreads();
+    }
+
+    private void awaitEndOfOwnThreads() {
+        queues.forEach(queue -> TestNode.get(queue.ownThreadEnded));
+    }
+
+    private static final class FakeNode extends NodeImpl {
+        final Events applyDisruptor = Events.started();
+        final FakeLog logManager = new FakeLog(Events.started());
+        final FakeApplier fsmCaller = new FakeApplier();
+        final FakeReads readOnlyService = new FakeReads();
+    }
+
+    private record FakeLog(Events disruptor) {}
+
+    private static final class FakeApplier extends FSMCallerImpl {
+        final Events disruptor = Events.started();
+        volatile Thread fsmThread = Thread.currentThread();
+    }
+
+    private static final class FakeReads extends ReadOnlyServiceImpl {
+        final Events readIndexDisruptor = Events.started();
+        final ExecutorService scheduledExecutorService = Executors.newSingleThreadExecutor();
+    }
+
+    private static final class Event {
+        Runnable task = () -> {};
+    }
+
+    /// A queue of eight tasks that records how they are handled.
+    private static final class Events extends Disruptor<Event> implements ExceptionHandler<Event> {
+
+        final List<Long> handled = new CopyOnWriteArrayList<>();
+        final List<Long> batchEnds = new CopyOnWriteArrayList<>();
+        final List<Throwable> failures = new CopyOnWriteArrayList<>();
+        final AtomicInteger halts = new AtomicInteger();
+        final CompletableFuture<Void> ownThreadEnded;
+        volatile boolean interruptsFirstHalt;
+
+        private Events(CompletableFuture<Void> ownThreadEnded) {
+            super(Event::new, 8, completing(ownThreadEnded));
+            this.ownThreadEnded = ownThreadEnded;
+        }
+
+        private static ThreadFactory completing(CompletableFuture<Void> ended) {
+            return work ->
+                    Thread.ofPlatform().daemon().unstarted(() -> {
+                        work.run();
+                        ended.complete(null);
+                    });
+        }
+
+        @SuppressWarnings("unchecked") // Disruptor takes a generic array of handlers
+        static Events started() {
+            Events queue = new Events(new CompletableFuture<>());
+            queue.handleEventsWith(queue::handle);
+            queue.setDefaultExceptionHandler(queue);
+            queue.start();
+            return queue;
+        }
+
+        void add(Runnable task) {
+            publishEvent((event, _) -> event.task = task);
+        }
+
+        /// Adds an event, and tells which thread has handled it.
+        CompletableFuture<Thread> nextThread() {
+            return CompletableFuture.supplyAsync(Thread::currentThread, this::add);
+        }
+
+        private void handle(Event event, long sequence, boolean endsBatch) {
+            if (endsBatch) {
+                batchEnds.add(sequence);
+            }
+            handled.add(sequence);
+            event.task.run();
+        }
+
+        @Override
+        public void halt() {
+            super.halt();
+            if (halts.incrementAndGet() == 1 && interruptsFirstHalt) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        @Override
+        public void handleEventException(Throwable failure, long sequence, Event event) {
+            failures.add(failure);
+        }
+
+        @Override
+        public void handleOnStartException(Throwable failure) {
+            failures.add(failure);
+        }
+
+        @Override
+        public void handleOnShutdownException(Throwable failure) {
+            failures.add(failure);
+        }
+    }
+}
