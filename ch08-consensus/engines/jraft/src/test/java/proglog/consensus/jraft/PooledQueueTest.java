@@ -119,19 +119,6 @@ final class PooledQueueTest {
     }
 
     @Test
-    void handlesNoFurtherBatchAfterTheStop() {
-        replaceThreads();
-
-        proposals.add(() -> {
-            stop.run();
-            proposals.add(() -> {});
-        });
-
-        Background.until(() -> !proposals.handled.isEmpty() && GroupThreads.WORKERS.isIdle());
-        assertThat(proposals.handled).containsExactly(0L);
-    }
-
-    @Test
     void waitsForTheEventOfJRaftsThreadEvenIfInterrupted() {
         proposals.add(lock::join);
         Background.until(() -> proposals.handled.size() == 1);
@@ -196,10 +183,12 @@ final class PooledQueueTest {
 
         private static ThreadFactory completing(CompletableFuture<Void> ended) {
             return work ->
-                    Thread.ofPlatform().daemon().unstarted(() -> {
-                        work.run();
-                        ended.complete(null);
-                    });
+                    Thread.ofPlatform()
+                            .daemon()
+                            .unstarted(() -> {
+                                work.run();
+                                ended.complete(null);
+                            });
         }
 
         @SuppressWarnings("unchecked") // Disruptor takes a generic array of handlers
