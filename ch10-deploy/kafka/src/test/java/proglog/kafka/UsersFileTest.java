@@ -24,7 +24,9 @@ final class UsersFileTest {
         UsersFile both = USERS.with("bob", "pencil");
         UsersFile read = UsersFile.parse(FILE, "\uFEFF" + both.text().replace("\n", " \r\n\r\n"));
 
-        assertThat(read.text()).isEqualTo(both.text().replace("\n", "\n\n")).doesNotContain("pencil");
+        assertThat(read.text())
+                .isEqualTo(both.text().replace("\n", "\n\n"))
+                .doesNotContain("pencil");
         assertThat(read.checksum()).isEqualTo(both.checksum()).isNotEqualTo(USERS.checksum());
         assertThat(read.names()).containsExactly("ann", "bob");
         assertThat(read.userOrDecoy("ann").credentials())

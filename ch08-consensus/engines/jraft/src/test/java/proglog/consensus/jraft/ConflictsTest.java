@@ -276,8 +276,7 @@ final class ConflictsTest {
         long last = leader.nextIndex() - 1;
         Set<String> names =
                 new HashSet<>(
-                        new SnapshotFiles(leader)
-                                .save(target, last, _ -> {}, Deadline.never()));
+                        new SnapshotFiles(leader).save(target, last, _ -> {}, Deadline.never()));
         LocalSnapshotMetaTable list = new LocalSnapshotMetaTable(new RaftOptions());
         list.setMeta(offer(last, leader.term(last)).getMeta());
         list.saveToFile(target.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString());

@@ -12,8 +12,8 @@ import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.storage.SealedStore;
 
-/// Logs whose segments end where a test says. The entry at index `i` has the record at offset
-/// `i - 1`, which was appended at nanosecond `i`. Immutable.
+/// Logs whose segments end where a test says. The entry at index `i` has the record at offset `i -
+/// 1`, which was appended at nanosecond `i`. Immutable.
 final class RetainedLogs {
 
     static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(0, 1_000));

@@ -58,6 +58,7 @@ final class SnapshotOfferTest {
         return new SnapshotOffer(follower, follower.offered(5, 100, System.nanoTime()), callback);
     }
 
+    @SuppressWarnings("NullAway") // JRaft passes null if the call has not failed
     private boolean endsDownload(Object response) {
         SnapshotOffer offer = offer();
         offer.complete(response, null);

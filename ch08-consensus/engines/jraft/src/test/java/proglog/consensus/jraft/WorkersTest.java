@@ -184,11 +184,13 @@ final class WorkersTest {
         ThreadFactory counting =
                 work -> {
                     created.incrementAndGet();
-                    return Thread.ofPlatform().daemon().unstarted(() -> {
-                        sizes.add(created.get());
-                        queued.join();
-                        work.run();
-                    });
+                    return Thread.ofPlatform()
+                            .daemon()
+                            .unstarted(() -> {
+                                sizes.add(created.get());
+                                queued.join();
+                                work.run();
+                            });
                 };
         Workers workers = new Workers(counting, 1, Duration.ofMillis(1));
         for (int i = 0; i < 8; i++) {
