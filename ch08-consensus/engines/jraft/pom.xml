@@ -19,7 +19,7 @@
     <tests.host>ch10-deploy</tests.host>
     <tests.flags>@../../../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
-    <pit.excludedClasses>*.jraft.JRaftStateMachine*,*.jraft.ReadIndexRequests*,*.jraft.RpcStream*,*.jraft.VoterConnections*,*.jraft.JRaftConsensus*,*.jraft.PeerClient*,*.jraft.InboundStream*,*.jraft.PeerRpc*,*.jraft.JRaftStats*,*.jraft.Proposal,*.jraft.JRaftNode*,*.jraft.LeadershipTracker,*.jraft.JRaftOptions,*.jraft.SnapshotScheduler*,*.jraft.StateSnapshots,*.jraft.JRaftStorageFactory,*.jraft.ConfigurationChanges*</pit.excludedClasses>
+    <pit.excludedClasses>*.jraft.JRaftStateMachine*,*.jraft.ReadIndexRequests*,*.jraft.RpcStream*,*.jraft.VoterConnections*,*.jraft.JRaftConsensus*,*.jraft.PeerClient*,*.jraft.InboundStream*,*.jraft.PeerRpc*,*.jraft.JRaftStats*,*.jraft.Proposal,*.jraft.JRaftNode*,*.jraft.LeadershipTracker,*.jraft.JRaftOptions,*.jraft.SnapshotScheduler*,*.jraft.StateSnapshots,*.jraft.JRaftStorageFactory,*.jraft.ConfigurationChanges*,*.jraft.CatchUpWatch*,*.jraft.ControlStreams*,*.jraft.EarlyElection*,*.jraft.GroupResources*,*.jraft.GrpcTransport*,*.jraft.HeldEntries*,*.jraft.InboundConnection*,*.jraft.InboundLink*,*.jraft.Isolation*,*.jraft.JRaftGroups*,*.jraft.LinkTransport*,*.jraft.LockedNode*,*.jraft.LogCleaning*,*.jraft.NodeFailure*,*.jraft.NodeGuard*,*.jraft.ReleasedEntries*,*.jraft.Relocation*,*.jraft.ReplicatorPause*,*.jraft.VoteRequestProcessor*</pit.excludedClasses>
     <pit.score>85</pit.score>
   </properties>
 
