@@ -1057,8 +1057,16 @@
     </profile>
 
     <profile>
-      <!-- Mutation tests of the chapters: -Ppit verify -->
+      <!-- Mutation tests of the chapters: -Ppit verify. .ci/full marks one module, and only builds the others. -->
       <id>pit</id>
+      <activation>
+        <property>
+          <name>pit.marked</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/mutate</exists>
+        </file>
+      </activation>
       <build>
         <plugins>
           <plugin>

@@ -42,4 +42,4 @@ jobs:
           path: |
             docs/reports
             target/full
-            */target/pit-reports
+            ch*/**/target/pit-reports
