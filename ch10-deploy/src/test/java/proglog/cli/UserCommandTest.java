@@ -62,8 +62,9 @@ final class UserCommandTest {
 
         succeed("passwd bob FILE");
         assertThat(Files.readAllLines(file))
-                .containsAll(before.subList(0, 3))
-                .doesNotContain(before.getLast())
+                .containsAll(before.subList(0, 2))
+                .doesNotContain(before.get(2))
+                .endsWith(before.getLast())
                 .noneMatch(line -> line.contains("pencil"));
         assertThat(succeed("list FILE").lines()).containsExactly("ann", "bob");
 
