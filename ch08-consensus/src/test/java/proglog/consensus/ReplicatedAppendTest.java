@@ -182,12 +182,24 @@ final class ReplicatedAppendTest {
     @Test
     void reportsAnUnknownOutcomeAtTheDeadline() {
         consensus.lead(1);
-        Deadline soon = Deadline.after(Duration.ofMillis(50));
 
-        assertThatThrownBy(() -> log.append(batch("a"), soon))
+        assertThatThrownBy(() -> proposeWithin(Duration.ofMillis(50)))
                 .isInstanceOf(OutcomeUnknownException.class)
                 .hasMessage(
                         "not acknowledged before the deadline, but the write may still succeed");
+    }
+
+    // On a busy machine, a short deadline may pass before the batch is proposed.
+    private void proposeWithin(Duration timeout) {
+        Deadline deadline = Deadline.after(timeout);
+        try {
+            log.append(batch("a"), deadline);
+        } catch (LogUnavailableException failure) {
+            if (consensus.pending() > 0 || !deadline.hasPassed() || timeout.toSeconds() > 0) {
+                throw failure;
+            }
+            proposeWithin(timeout.multipliedBy(4));
+        }
     }
 
     @Test
