@@ -1094,7 +1094,7 @@
               <!-- A test that hangs because of a mutant has failed after ten seconds; what does not even heed an
                    interrupt ends with its process. PIT drops files of flags, so these repeat a part of test.flags. -->
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dlogback.configurationFile=logback.xml -Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.execution.timeout.testable.method.default=10s</argLine>
+              <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dlogback.configurationFile=logback.xml -Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.execution.timeout.testable.method.default=10s -Dproglog.test.patience=8</argLine>
               <timeoutConstant>12000</timeoutConstant>
               <threads>${pit.processes}</threads>
               <mutationUnitSize>30</mutationUnitSize>

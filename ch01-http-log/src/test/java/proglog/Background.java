@@ -15,10 +15,13 @@ import java.util.function.BooleanSupplier;
 public final class Background<T> implements AutoCloseable {
 
     // Less than a test may take, so that the failure says what it waited for. A process that a test
-    // has started needs most of it when others keep the processors busy.
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    // has started needs most of it when others keep the processors busy. Mutation tests give a test
+    // less time, and set the property: an interrupt does not end a wait for a condition.
+    private static final Duration TIMEOUT =
+            Duration.ofSeconds(Long.getLong("proglog.test.patience", 90));
     // Less than the 30 s after which ./learn ends a test, so that a reader sees the explanation.
-    private static final Duration TASK_TIMEOUT = Duration.ofSeconds(25);
+    private static final Duration TASK_TIMEOUT =
+            Duration.ofSeconds(Math.min(25, TIMEOUT.toSeconds()));
     private static final long SHORTEST_PAUSE = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long USUAL_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
