@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import proglog.ProducerSequence;
 import proglog.Unzipped;
 
 /// Nodes with files of earlier versions.
+@Tag("seconds")
 final class EarlierVersionsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

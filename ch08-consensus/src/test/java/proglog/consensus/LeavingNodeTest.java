@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Complete nodes, of which one leaves the cluster.
 @ParameterizedClass
 @EnumSource
+@Tag("seconds")
 final class LeavingNodeTest {
 
     private final EngineKind engine;

@@ -3,6 +3,7 @@ package proglog.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -12,6 +13,7 @@ import proglog.LoggedLines;
 /// Complete nodes that restart at other addresses.
 @ParameterizedClass
 @EnumSource
+@Tag("seconds")
 final class MovedNodesTest {
 
     private final EngineKind engine;

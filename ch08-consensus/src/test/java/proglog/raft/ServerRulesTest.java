@@ -285,6 +285,7 @@ final class ServerRulesTest {
     @Tag("task-8c")
     @Tag("task-8d")
     @Tag("task-8e")
+    @Tag("seconds")
     void everyPropertyHoldsWhenServersCrash() throws IOException {
         Simulations.withoutSnapshots();
     }

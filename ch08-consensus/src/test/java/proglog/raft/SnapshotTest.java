@@ -213,6 +213,7 @@ final class SnapshotTest {
     @Test
     @Order(13)
     @Timeout(120)
+    @Tag("seconds")
     void everyPropertyHoldsWhenServersTakeSnapshots() throws IOException {
         Simulations.withSnapshots();
     }

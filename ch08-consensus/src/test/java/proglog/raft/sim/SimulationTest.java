@@ -33,4 +33,19 @@ final class SimulationTest {
         assertThat(Simulation.tell(Subject.RAFT, 7, 900))
                 .isNotEqualTo(Simulation.tell(Subject.RAFT, 8, 900));
     }
+
+    // Few enough to run for each mutant. A failure is not shrunk, which would take seconds.
+    @Test
+    void theFirstRunsBreakNoRuleAndNoProperty() {
+        var strict = new Subject(Subject.RAFT.factory(), Scope.SNAPSHOTS, true);
+
+        for (long seed = 0; seed < 16; seed++) {
+            assertThat(Simulation.run(strict, seed).map(FailedRun::violation))
+                    .as("seed %s, with the referee", seed)
+                    .isEmpty();
+            assertThat(Simulation.run(Subject.RAFT, seed).map(FailedRun::violation))
+                    .as("seed %s", seed)
+                    .isEmpty();
+        }
+    }
 }
