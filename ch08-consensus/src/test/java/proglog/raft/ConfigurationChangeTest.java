@@ -88,4 +88,58 @@ final class ConfigurationChangeTest {
 
         assertThat(alone.elect("a").removeVoter("a")).as("whether the change begins").isFalse();
     }
+
+    @Test
+    void givesUpAddingAServerThatIsRemoved() {
+        Raft leader = servers.elect("a");
+        assertThat(leader.addVoter("b")).as("whether a voter is added").isFalse();
+        assertThat(leader.removeVoter("d")).as("whether a stranger is removed").isFalse();
+        assertThat(servers.get("b").addVoter("d")).as("whether a follower adds").isFalse();
+        leader.addVoter("d");
+
+        assertThat(leader.removeVoter("d")).as("whether it gives up").isTrue();
+
+        assertThat(leader.matchIndexes()).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void aServerThatTookAnElectionTimeoutToCatchUpNeedsAnotherRound() {
+        ServerState state = ServerStates.inTerm(3);
+        Leader leader = new Leader(state);
+        leader.startTerm();
+        state.commitUpTo(1);
+        ConfigurationChange change = new ConfigurationChange(state, leader);
+        state.timer().advanceTo(5000);
+        change.add("d");
+        change.proceed();
+        state.timer().advanceTo(6000);
+        leader.receive(new AppendEntries.Reply(3, "d", true, 1, 1));
+
+        change.proceed();
+        assertThat(state.voters()).isEqualTo(ServerStates.VOTERS);
+
+        change.proceed();
+        assertThat(state.voters()).isEqualTo(VoterSet.of("a", "b", "c", "d"));
+    }
+
+    @Test
+    void aServerThatKnowsNoLeaderBeginsNothing() {
+        Raft server = servers.get("b");
+
+        assertThat(server.removeVoter("c")).as("whether a change begins").isFalse();
+        assertThat(server.transferLeadership("c")).as("whether a handover begins").isFalse();
+        assertThat(server.read(1)).as("whether a read begins").isFalse();
+    }
+
+    @Test
+    void aServerThatWaitsToBeAddedStartsNoElection() {
+        servers.start("d", VoterSet.NONE);
+        Raft waiting = servers.get("d");
+        long due = waiting.wakeAtMillis();
+
+        waiting.tick(due);
+
+        assertThat(waiting.role()).isEqualTo(RaftRole.FOLLOWER);
+        assertThat(waiting.wakeAtMillis()).isGreaterThan(due);
+    }
 }

@@ -60,4 +60,16 @@ final class EntryLogTest {
         assertThat(log.voters()).isEqualTo(FIRST);
         assertThat(log.hasVotersWithin(0)).as("whether the voters stand up to index 0").isTrue();
     }
+
+    @Test
+    void knowsWhichVotersHeldAtAnIndex() {
+        log.append(new LogEntry(4, 2, SECOND));
+
+        assertThat(log.votersAt(3)).isEqualTo(FIRST);
+        assertThat(log.votersAt(4)).isEqualTo(SECOND).hasSameHashCodeAs(VoterSet.of("b", "a"));
+        assertThat(log.voters()).isNotEqualTo(FIRST).hasToString("a b");
+        EntryLog restarted = new EntryLog(log.snapshot(), log.from(1, Integer.MAX_VALUE));
+        assertThat(restarted.hasVotersWithin(3)).as("whether they stand up to index 3").isFalse();
+        assertThat(restarted.hasVotersWithin(4)).as("whether they stand up to index 4").isTrue();
+    }
 }

@@ -69,6 +69,54 @@ final class LeaderTest {
         assertThat(second.done()).as("whether the second part is the last").isTrue();
     }
 
+    @Test
+    void sendsAHeartbeatWhenItIsDue() {
+        ServerState state = inTerm(3);
+        Leading leading = Leading.startTerm(state);
+        leading.tick();
+        assertThat(state.takeMessages()).hasSize(2);
+        assertThat(leading.leader().calls().heartbeatMillis()).isEqualTo(100);
+
+        state.timer().advanceTo(99);
+        leading.tick();
+        assertThat(state.takeMessages()).isEmpty();
+        state.timer().advanceTo(100);
+        leading.tick();
+        assertThat(state.takeMessages()).hasSize(2);
+    }
+
+    @Test
+    void handsOverOnlyToAnotherVoterAndForOneElectionTimeout() {
+        ServerState state = inTerm(3);
+        Leading leading = Leading.startTerm(state);
+        assertThat(leading.transferTo("b")).as("to itself").isFalse();
+        assertThat(leading.transferTo("a")).as("to another voter").isTrue();
+
+        state.timer().advanceTo(999);
+        assertThat(leading.takesProposals()).isFalse();
+        assertThat(leading.mayGoOn()).as("whether it leads on without a response").isTrue();
+        state.timer().advanceTo(1000);
+        assertThat(leading.takesProposals()).isTrue();
+        assertThat(leading.mayGoOn()).as("whether it leads on without a response").isFalse();
+    }
+
+    @Test
+    void beginsAgainWhenItHasALaterSnapshot() {
+        ServerState state = inTerm(3, 1, 1);
+        Bytes data = Bytes.utf8("state");
+        state.log().compact(new Snapshot(1, 1, ServerStates.VOTERS, data));
+        SnapshotSender sender = new SnapshotSender(state);
+        sender.sendChunk("a", 1);
+        sender.receive(new InstallSnapshot.Reply(3, "a", 1, 2, 1));
+        Snapshot later = new Snapshot(2, 1, ServerStates.VOTERS, data);
+        state.log().compact(later);
+
+        sender.sendChunk("a", 2);
+
+        assertThat(state.takeMessages().getLast().message())
+                .isEqualTo(new InstallSnapshot(3, "b", later, 2));
+    }
+
     private static Leader started(ServerState state) {
         Leader leader = new Leader(state);
         leader.startTerm();

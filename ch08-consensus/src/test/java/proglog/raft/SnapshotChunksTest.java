@@ -87,6 +87,44 @@ final class SnapshotChunksTest {
         assertThat(heartbeat(2)).isEmpty();
     }
 
+    @Test
+    void sendsASmallSnapshotAsOftenAsTheServerDoes() {
+        InstallSnapshot small = snapshot(1, 7, 1024);
+
+        assertThat(send(small)).containsExactly(small);
+        assertThat(send(small)).containsExactly(small);
+    }
+
+    @Test
+    void endsWithAFullChunk() {
+        InstallSnapshot even = snapshot(1, 7, 2 * CHUNK_BYTES);
+
+        assertThat(carryAll(send(even))).isEqualTo(2);
+        assertThat(arrived).containsExactly(even);
+    }
+
+    @Test
+    void dropsTheChunksOfAnEarlierTermOnly() {
+        List<Message> second = carry(send(whole));
+        follower.tick(1, 1, VOTERS);
+        List<Message> third = carry(second);
+        assertThat(((InstallSnapshot) third.getFirst()).done()).isTrue();
+
+        follower.tick(2, 2, VOTERS);
+
+        assertThat(((InstallSnapshot) carry(third).getFirst()).offset()).isZero();
+    }
+
+    @Test
+    void prefersALaterSnapshotOfTheSameTerm() {
+        InstallSnapshot later = snapshot(1, 8, CHUNK_BYTES + 1);
+        carry(send(whole));
+
+        carryAll(send(later));
+
+        assertThat(arrived).containsExactly(later);
+    }
+
     private static InstallSnapshot snapshot(long term, long index, int length) {
         byte[] data = new byte[length];
         new SplittableRandom(term).nextBytes(data);
