@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import proglog.Bytes;
 import proglog.raft.AppendEntries;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.LogEntry;
 import proglog.raft.Message;
+import proglog.raft.VoterSet;
 
 final class BulkCallsTest {
 
@@ -34,6 +37,19 @@ final class BulkCallsTest {
         firstEnded.run();
         assertThat(calls.admit("b", entry(BulkCalls.MOST + 2))).isEmpty();
         assertThat(calls.admit("b", entry(BulkCalls.MOST + 1))).isPresent();
+    }
+
+    @Test
+    void letsAChunkFollowOnlyTheChunkBeforeIt() {
+        assertThat(calls.admit("b", chunk(0))).isPresent();
+
+        assertThat(calls.admit("b", entry(3))).isEmpty();
+        assertThat(calls.admit("b", chunk(0))).isEmpty();
+        assertThat(calls.admit("b", chunk(2))).isPresent();
+    }
+
+    private static Message chunk(int offset) {
+        return new InstallSnapshot(1, "a", 5, 1, VoterSet.NONE, offset, Bytes.utf8("ab"), false, 0);
     }
 
     private static Message entry(long index) {

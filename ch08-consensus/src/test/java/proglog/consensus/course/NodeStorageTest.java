@@ -129,4 +129,34 @@ final class NodeStorageTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage(folder + " holds the votes of another engine");
     }
+
+    @Test
+    void continuesBehindAReceivedSnapshot() throws IOException {
+        try (NodeStorage storage = open()) {
+            storage.store(output(1, "a", entry(1, 1)));
+            storage.store(output(2, "", Optional.of(snapshot(5, 2)), entry(6, 2)));
+
+            assertThat(storage.isWritable()).isTrue();
+            assertThat(storage.snapshot()).isEqualTo(snapshot(5, 2));
+            assertThat(SnapshotData.state(storage.snapshot().data()).toUtf8()).isEqualTo("state");
+            assertThat(storage.firstIndex()).isEqualTo(6);
+            storage.store(output(2, "b"));
+        }
+
+        try (NodeStorage storage = open()) {
+            assertThat(storage.read())
+                    .isEqualTo(new PersistentState(2, "b", snapshot(5, 2), List.of(entry(6, 2))));
+        }
+    }
+
+    @Test
+    void keepsItsFirstFoundersAndRejectsAnotherCluster() throws IOException {
+        open().close();
+        ConsensusConfig joining = ConsensusConfig.of(A, folder);
+
+        try (NodeStorage storage = NodeStorage.open(joining, "ours")) {
+            assertThat(storage.snapshot().voters()).isEqualTo(VoterSet.of("a"));
+        }
+        assertThatThrownBy(() -> NodeStorage.open(joining, "theirs")).hasMessageContaining("ours");
+    }
 }
