@@ -61,4 +61,17 @@ final class DamagedFilesTest {
         assertThat(files.aside().toFile().list()).containsExactlyInAnyOrder("vote", "damage");
         assertThat(files.noted()).isEmpty();
     }
+
+    @Test
+    void knowsWhetherFilesWereSetAsideAndWhere() throws IOException {
+        assertThat(new DamagedFiles(directory.resolve("missing")).hasAny()).isFalse();
+        DamagedFiles files = new DamagedFiles(directory);
+        create("vote", "conflict");
+        assertThat(files.hasAny()).isFalse();
+
+        files.forgetConflict();
+
+        assertThat(files.setAside()).isEqualTo(directory.resolve("damaged"));
+        assertThat(files.hasAny()).isTrue();
+    }
 }

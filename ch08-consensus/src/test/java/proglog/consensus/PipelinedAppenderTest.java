@@ -217,6 +217,26 @@ final class PipelinedAppenderTest {
         assertThat(begin(batch("a")).await()).isEqualTo(new OffsetRange(0, 1));
     }
 
+    @Test
+    void triesToBeginOnlyWhatItCanProposeAtOnce() {
+        assertThat(appender.tryBegin(batch("a"), Deadline.never())).isEmpty();
+        consensus.lead(1);
+
+        Appender.Begun begun = appender.tryBegin(batch("b"), Deadline.never()).orElseThrow();
+        consensus.commit();
+
+        assertThat(begun.await()).isEqualTo(new OffsetRange(0, 1));
+    }
+
+    @Test
+    void leavesABatchThatItCouldNotProposeToTheThreadThatAwaitsIt() {
+        CompletableFuture<Boolean> told = new CompletableFuture<>();
+
+        begin(batch("a")).whenDone(() -> told.complete(true));
+
+        assertThat(told).isCompleted();
+    }
+
     private Appender.Begun begin(Batch batch) {
         return appender.begin(batch, Deadline.never());
     }

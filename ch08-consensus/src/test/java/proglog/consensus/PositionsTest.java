@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.consensus.Commands.batch;
 import static proglog.consensus.Commands.command;
+import static proglog.consensus.positions.SavedPositions.LOG_ID;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,6 +12,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
 import proglog.Bytes;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -25,6 +28,7 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
 import proglog.consensus.positions.PositionCommand;
+import proglog.consensus.positions.SavedPositions;
 import proglog.consensus.records.RaftLogReader;
 
 /// Positions are saved in the replicated log.
@@ -200,6 +204,69 @@ final class PositionsTest {
 
         assertThat(machine.nextOffset()).isEqualTo(5);
         assertThat(machine.position("gone")).isEmpty();
+    }
+
+    @Test
+    void keepTheIdOfTheLogApartFromThoseOfConsumers() {
+        consensus.lead(1);
+        consensus.commitAtOnce();
+        assertThat(positions.logId()).isZero();
+        positions.save("reports", 7, soon());
+
+        assertThat(consensus.propose(1, new PositionCommand(LOG_ID, 42).encode())).isCompleted();
+
+        assertThat(positions.logId()).isEqualTo(42);
+        assertThat(positions.all(soon())).isEqualTo(Map.of("reports", 7L));
+        assertThat(positions.find(LOG_ID, soon())).isEmpty();
+        assertThatThrownBy(() -> positions.delete(LOG_ID, soon())).hasMessageEndingWith("reserved");
+        assertThatThrownBy(() -> positions.save("reports", PositionCommand.DELETED, soon()))
+                .hasMessageEndingWith("reserved");
+    }
+
+    @Test
+    void areSavedAndListedByAnyThread() throws InterruptedException {
+        consensus.lead(1);
+        consensus.commitAtOnce();
+        positions.save("reports", 7, soon());
+        assertThat(positions.applied()).containsOnlyKeys("reports");
+
+        try (var other =
+                Background.start(
+                        () -> {
+                            positions.save("mails", 3, soon());
+                            return positions.applied();
+                        })) {
+            assertThat(other.result()).containsOnlyKeys("reports", "mails");
+        }
+    }
+
+    @Test
+    void areListedOnlyWhenAMajorityConfirmsThem() {
+        consensus.onBarrier(() -> CompletableFuture.failedFuture(LogUnavailableException.closed()));
+
+        assertThatThrownBy(() -> positions.all(Deadline.after(Duration.ZERO)))
+                .isInstanceOf(LogUnavailableException.class);
+    }
+
+    @Test
+    void keepTheirTimesAndTheIdOfTheLogInASnapshot() throws IOException {
+        LogStateMachine machine = new LogStateMachine(new RaftLogReader());
+        machine.apply(1, new PositionCommand(LOG_ID, 42).encode());
+        machine.apply(2, command(batch("a"), 5));
+        for (int i = 0; i < Positions.MAX_NAMES; i++) {
+            machine.apply(3 + i, new PositionCommand("name " + i, i).encode());
+        }
+        machine.apply(20_000, command(batch("b"), 9));
+        byte[] whole = snapshot(machine);
+        LogStateMachine other = new LogStateMachine(new RaftLogReader());
+
+        other.restore(new ByteArrayInputStream(whole));
+        assertThat(other.position(LOG_ID)).hasValue(42);
+        assertThat(other.position(SavedPositions.OLDEST_SAVE)).hasValue(5);
+
+        int newer = 1 + Integer.BYTES + Long.BYTES * Positions.MAX_NAMES; // than earlier releases
+        other.restore(new ByteArrayInputStream(whole, 0, whole.length - newer));
+        assertThat(other.position(SavedPositions.OLDEST_SAVE)).hasValue(9);
     }
 
     private static byte[] firstVersion(long nextOffset) throws IOException {

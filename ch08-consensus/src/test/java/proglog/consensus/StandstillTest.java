@@ -2,6 +2,7 @@ package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static proglog.consensus.Commands.batch;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,11 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 import proglog.Bytes;
 import proglog.CommitLog;
+import proglog.Deadline;
 import proglog.HighWaterMark;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
 
 /// A node that stands still serves what it has, and sends readers away for the rest.
 final class StandstillTest {
@@ -75,5 +78,23 @@ final class StandstillTest {
 
             assertThat(next.result().offset()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void isTheLogItselfInEveryOtherRespect() throws InterruptedException {
+        assertThat(served.append(Bytes.utf8("b"))).isEqualTo(1);
+        assertThat(served.appender().begin(batch("c"), Deadline.never()).await())
+                .isEqualTo(new OffsetRange(2, 3));
+        mark.moveTo(4);
+
+        assertThat(served.offsets()).isEqualTo(new OffsetRange(0, 3));
+        assertThat(served.offsetAt(Instant.MAX)).isEqualTo(3);
+        try (LogCursor cursor = served.follow(2)) {
+            assertThat(cursor.isReady()).isTrue();
+            assertThat(cursor.next().offset()).isEqualTo(2);
+            assertThat(cursor.isReady()).isFalse();
+        }
+        served.close();
+        assertThatThrownBy(() -> ours.read(0)).isInstanceOf(LogUnavailableException.class);
     }
 }

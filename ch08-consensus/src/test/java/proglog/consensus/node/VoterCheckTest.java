@@ -2,6 +2,9 @@ package proglog.consensus.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ScriptedConsensus;
+import proglog.observability.Health;
+import proglog.observability.HealthReport;
 
 /// A node is ready while the cluster can rely on it.
 final class VoterCheckTest {
@@ -68,5 +73,43 @@ final class VoterCheckTest {
         assertThat(problemAfter(6)).contains("this node has not caught up yet");
         consensus.onBarrier(() -> CompletableFuture.completedFuture(null));
         assertThat(problemAfter(0)).isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutALeaderIsLiveButNotReady() {
+        assertThat(health().live().holds()).isTrue();
+        assertThat(health().ready().checks())
+                .contains(new HealthReport.Finding("leader", "no leader is known"));
+
+        consensus.lead(1);
+
+        assertThat(health().ready().holds()).isTrue();
+    }
+
+    @Test
+    void asksTheLeaderEveryTwoSecondsAndTrustsAnAnswerForTen() throws InterruptedException {
+        List<Long> asked = new ArrayList<>();
+        consensus.follow(1, Optional.of(OTHER));
+        consensus.onBarrier(
+                () -> {
+                    asked.add(TimeUnit.NANOSECONDS.toSeconds(now.get()));
+                    return asked.size() < 3
+                            ? CompletableFuture.completedFuture(null)
+                            : new CompletableFuture<>();
+                });
+
+        for (long seconds : new long[] {100, 1, 1, 10}) {
+            assertThat(problemAfter(seconds)).isEmpty();
+        }
+
+        assertThat(problemAfter(1)).isPresent();
+        assertThat(asked).containsExactly(100L, 102L, 112L);
+    }
+
+    private Health health() {
+        Health health = new Health(Duration.ofMinutes(10));
+        NodeChecks.add(health, consensus, SELF);
+        health.started();
+        return health;
     }
 }

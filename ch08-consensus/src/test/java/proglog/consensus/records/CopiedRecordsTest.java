@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Batch;
@@ -203,6 +204,7 @@ final class CopiedRecordsTest {
     }
 
     @Test
+    @Tag("seconds")
     void copiesManySmallAndFewLargeValues() {
         try (CopiedRecords records = open()) {
             Batch small = Batch.of(Collections.nCopies(1_000_000, Bytes.EMPTY));
@@ -225,6 +227,48 @@ final class CopiedRecordsTest {
 
         assertThatThrownBy(() -> records.read(0)).isInstanceOf(LogUnavailableException.class);
         assertThatThrownBy(cursor::next).isInstanceOf(LogUnavailableException.class);
+    }
+
+    @Test
+    void searchesAndFollowsOnlyWhatIsApplied() throws InterruptedException {
+        try (CopiedRecords records = open()) {
+            apply(records, 0, 10, "a");
+            apply(records, 1, 20, "b");
+            apply(records, 2, 30, "c");
+        }
+
+        try (CopiedRecords records = open();
+                LogCursor cursor = records.follow(0)) {
+            apply(records, 0, 10, "a");
+            apply(records, 1, 20, "b");
+
+            assertThat(records.keepsEveryCommand()).isFalse();
+            assertThat(records.offsetAt(Instant.ofEpochMilli(11))).isEqualTo(1);
+            assertThat(records.offsetAt(Instant.ofEpochMilli(31))).isEqualTo(2);
+            assertThat(cursor.next().offset()).isZero();
+            assertThat(cursor.isReady()).isTrue();
+            assertThat(cursor.next().offset()).isOne();
+            assertThat(cursor.isReady()).isFalse();
+        }
+    }
+
+    @Test
+    void keepsItsRecordsWhenTheOtherNodeBeginsRightBehindThem() {
+        Path theirs = folder.resolve("theirs");
+        try (SegmentedLog b =
+                        SegmentedLog.open(
+                                theirs, SegmentedLogConfig.defaults().withFirstOffset(1));
+                CopiedRecords records = open()) {
+            b.append(batch("b", "c").values());
+            peers = Map.of("b", b, "c", new InMemoryLog());
+            apply(records, 0, 0, "a");
+            records.attach(cluster);
+
+            records.restored(2);
+
+            assertThat(records.offsets()).isEqualTo(new OffsetRange(0, 2));
+            assertThat(records.segments().getLast().offsets().next()).isEqualTo(2);
+        }
     }
 
     private Path copies() {

@@ -6,6 +6,7 @@ import static proglog.consensus.ScriptedMembership.member;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,5 +131,21 @@ final class BootstrapCheckTest {
                 .hasMessageStartingWith(
                         "a does not bootstrap a cluster: b does not report whether it belongs to"
                                 + " one");
+    }
+
+    @Test
+    void doesNotBootstrapBeforeItHasLookedForOthers() throws Exception {
+        Member b = member("b");
+        Iterator<Member> found = List.of(member("a"), member("a"), b).iterator();
+        var check =
+                new BootstrapCheck(
+                        "a",
+                        () -> List.of(found.hasNext() ? found.next() : b),
+                        () -> true,
+                        _ -> Optional.of(RejoinStatus.NOT_NOW),
+                        1,
+                        Duration.ofDays(1));
+
+        assertThat(check.mayBootstrap()).isFalse();
     }
 }

@@ -3,7 +3,9 @@ package proglog.consensus.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Deadline;
@@ -71,6 +73,31 @@ final class LeaderWatchTest {
                     return !canTryAgain && Thread.interrupted();
                 })) {
             assertThat(asks.result()).isTrue();
+        }
+    }
+
+    @Test
+    void aWaitingThreadEndsWhenAnotherThreadClosesTheWatch() throws InterruptedException {
+        watch.change();
+        assertThat(watch.canTryAgain(0, LATER)).isTrue();
+        long seen = watch.changes();
+        CountDownLatch asked = new CountDownLatch(1);
+        BooleanSupplier never =
+                () -> {
+                    asked.countDown();
+                    return false;
+                };
+
+        try (var waits =
+                Background.start(
+                        () -> {
+                            watch.awaitChangeOr(never, seen, LATER);
+                            return watch.canTryAgain(seen, LATER);
+                        })) {
+            asked.await();
+            watch.close();
+
+            assertThat(waits.result()).isFalse();
         }
     }
 }
