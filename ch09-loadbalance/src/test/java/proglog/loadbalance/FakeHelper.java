@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import proglog.Deadline;
 
 /// A channel for a balancer, with the last state and picker that it got.
 final class FakeHelper extends LoadBalancer.Helper implements AutoCloseable {
@@ -34,7 +36,10 @@ final class FakeHelper extends LoadBalancer.Helper implements AutoCloseable {
 
     /// Runs `step` in the synchronization context.
     void run(Runnable step) {
-        context.execute(step);
+        // While the timer's thread is in the context, that thread runs the step, and later.
+        FutureTask<Boolean> task = new FutureTask<>(step, true);
+        context.execute(task);
+        var _ = Deadline.never().await(task);
     }
 
     /// The newest connection to the server at `address`.

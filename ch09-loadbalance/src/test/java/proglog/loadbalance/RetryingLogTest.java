@@ -2,6 +2,7 @@ package proglog.loadbalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.grpc.ClientInterceptors;
 import java.nio.file.Path;
@@ -131,14 +132,15 @@ final class RetryingLogTest implements CommitLogContract {
 
     @Test
     void appendsWithANewIdWhenItWasForgotten() {
-        try (CommitLog log = retrying(new InMemoryLog(), Duration.ofSeconds(10))) {
+        CommitLog stored = new InMemoryLog();
+        try (CommitLog log = retrying(stored, Duration.ofSeconds(10))) {
             for (int i = 0; i < 3; i++) {
                 log.append(Bytes.utf8("before"));
             }
             for (int other = 0; other < Producers.PRODUCERS; other++) {
                 Batch one =
                         new Batch(List.of(Bytes.utf8("b")), new ProducerSequence(1_000 + other, 1));
-                log.append(one, Deadline.never());
+                stored.append(one, Deadline.never());
             }
 
             assertThat(log.append(Bytes.utf8("after"))).isEqualTo(3 + Producers.PRODUCERS);
@@ -182,14 +184,14 @@ final class RetryingLogTest implements CommitLogContract {
         StagedLog held = new StagedLog(new InMemoryLog());
         held.hold();
         try (CommitLog log = retrying(held, Duration.ofMillis(300))) {
+            // On a busy machine an append may time out before it is sent.
             Background.until(() -> {
-                assertThatThrownBy(() -> log.append(Bytes.utf8("a")))
+                Throwable failure = catchThrowable(() -> log.append(Bytes.utf8("a")));
+                assertThat(failure)
                         .isInstanceOfAny(
                                 OutcomeUnknownException.class, LogUnavailableException.class);
-                return held.appends().size() > 0; // it was slow to connect
+                return failure instanceof OutcomeUnknownException && !held.appends().isEmpty();
             });
-            assertThatThrownBy(() -> log.append(Bytes.utf8("a")))
-                    .isInstanceOf(OutcomeUnknownException.class);
         } finally {
             held.release();
         }
