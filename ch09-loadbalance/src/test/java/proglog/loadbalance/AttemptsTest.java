@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
@@ -108,5 +109,27 @@ final class AttemptsTest {
 
         assertThat(given.remainingNanos()).isLessThanOrEqualTo(Duration.ofSeconds(1).toNanos());
         assertThat(other.remainingNanos()).isLessThanOrEqualTo(Duration.ofSeconds(2).toNanos());
+    }
+
+    @Test
+    void getMoreTimeAfterAPauseOnceAndOnlyIfNoneIsInDoubt() {
+        assertThat(lateAttempts(new OutcomeUnknownException("who knows"))).isOne();
+
+        // On a busy machine the new time may be over before the second attempt, too.
+        Background.until(() -> lateAttempts(new LogUnavailableException("late")) == 2);
+    }
+
+    private int lateAttempts(RuntimeException failure) {
+        Duration patience = Duration.ofMillis(40);
+        calls.set(0);
+        Function<Deadline, Integer> late =
+                until -> {
+                    calls.incrementAndGet();
+                    Background.until(() -> -until.remainingNanos() > patience.toNanos() / 2);
+                    throw failure;
+                };
+        assertThatThrownBy(() -> new Attempts(patience).make(Deadline.never(), late))
+                .isSameAs(failure);
+        return calls.get();
     }
 }

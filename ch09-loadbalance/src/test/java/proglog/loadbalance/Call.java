@@ -9,13 +9,19 @@ import io.grpc.MethodDescriptor;
 final class Call extends PickSubchannelArgs {
 
     private final MethodDescriptor<?, ?> method;
+    private final CallOptions options;
 
-    private Call(MethodDescriptor<?, ?> method) {
+    private Call(MethodDescriptor<?, ?> method, CallOptions options) {
         this.method = method;
+        this.options = options;
     }
 
     static Call of(MethodDescriptor<?, ?> method) {
-        return new Call(method);
+        return new Call(method, CallOptions.DEFAULT);
+    }
+
+    <T> Call with(CallOptions.Key<T> key, T value) {
+        return new Call(method, options.withOption(key, value));
     }
 
     @Override
@@ -25,7 +31,7 @@ final class Call extends PickSubchannelArgs {
 
     @Override
     public CallOptions getCallOptions() {
-        return CallOptions.DEFAULT;
+        return options;
     }
 
     @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
@@ -66,5 +68,48 @@ final class CreationWaitTest {
                             return request(1);
                         }))
                 .isInstanceOf(OutcomeUnknownException.class);
+    }
+
+    @Test
+    void lastsWhileMoreReplicasOpenAlthoughEveryOtherListIsLate() {
+        AtomicInteger requests = new AtomicInteger();
+        AtomicInteger lists = new AtomicInteger();
+        Supplier<List<LogInfo>> late =
+                () -> {
+                    int open = lists.getAndIncrement() % 2 == 0 ? requests.get() : 0;
+                    var log = LogInfo.newBuilder().setName("wide");
+                    for (int i = 0; i < 5; i++) {
+                        log.addCopiesBuilder().setProblem(i < open ? "" : "not open yet");
+                    }
+                    return List.of(log.build());
+                };
+
+        assertThatThrownBy(() ->
+                        new CreationWait("wide", late, Duration.ofMillis(1))
+                                .await(() -> timeOut(requests)))
+                .hasMessageContaining("0 of its 1 partitions");
+        assertThat(requests).as("one for each replica, and one in vain").hasValue(6);
+    }
+
+    private static LogInfo timeOut(AtomicInteger requests) {
+        requests.incrementAndGet();
+        throw new OutcomeUnknownException("no response");
+    }
+
+    @Test
+    void endsWhenNothingCanBeListedOrOnlyOtherTopics() {
+        Supplier<List<LogInfo>> unreachable =
+                () -> {
+                    throw new LogUnavailableException("no server");
+                };
+
+        for (var lists : List.<Supplier<List<LogInfo>>>of(unreachable, this::logs)) {
+            AtomicInteger requests = new AtomicInteger();
+            var narrow = new CreationWait("narrow", lists, Duration.ofHours(1));
+
+            assertThatThrownBy(() -> narrow.await(() -> timeOut(requests)))
+                    .hasMessageContaining("is not confirmed");
+            assertThat(requests).hasValue(1);
+        }
     }
 }

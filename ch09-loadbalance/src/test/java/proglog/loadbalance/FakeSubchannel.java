@@ -40,6 +40,12 @@ final class FakeSubchannel extends Subchannel {
                                 : ConnectivityStateInfo.forNonError(state));
     }
 
+    void fail(Throwable cause) {
+        Status failure = Status.UNAVAILABLE.withCause(cause);
+        Objects.requireNonNull(listener)
+                .onSubchannelState(ConnectivityStateInfo.forTransientFailure(failure));
+    }
+
     /// The number of requested connections.
     int requests() {
         return requests.get();

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
+import proglog.LogRecord;
 import proglog.logs.v1.Envelope;
 
 final class MessageTest {
@@ -61,5 +63,21 @@ final class MessageTest {
         assertThat(Message.ofEnvelope(Message.of("").toEnvelope()))
                 .isEqualTo(Message.of(""))
                 .isNotEqualTo(Message.of(Bytes.NULL));
+    }
+
+    @Test
+    void equalsAMessageWithTheSamePartsOnly() {
+        Message read = Message.ofEnvelope(ORDER.toEnvelope());
+
+        assertThat(read).hasSameHashCodeAs(ORDER).doesNotHaveSameHashCodeAs(ORDER.withKey("other"));
+        assertThat(read.key()).contains(Bytes.EMPTY);
+        assertThat(ORDER.withKey(Bytes.NULL).key()).isEmpty();
+        assertThat(ORDER.withHeader("a", Bytes.NULL)).isNotEqualTo(ORDER.withHeader("a", ""));
+    }
+
+    @Test
+    void isStoredWithItsOffsetAndTime() {
+        assertThat(StoredMessage.of(new LogRecord(7, Instant.EPOCH, ORDER.toEnvelope())))
+                .isEqualTo(new StoredMessage(7, Instant.EPOCH, ORDER));
     }
 }

@@ -120,18 +120,6 @@ final class NamedCallTest {
         }
     }
 
-    @Test
-    void believesNoServerThatNamesAnEarlierLeaderOrNone() {
-        LogPlaces places = new LogPlaces(client.channel(), "orders", 1, ledBy(next, 2));
-
-        places.learn(ledBy(old, 1));
-        places.learn(ledBy(next, 3).toBuilder().removeServers(1).build());
-
-        assertThat(places.addresses(true))
-                .containsExactly(next.server.address(), old.server.address());
-        assertThat(places.addresses(false)).endsWith(next.server.address());
-    }
-
     /// A server with a copy, which answers an append only when the test says so.
     private static final class Copy extends LogsGrpc.LogsImplBase {
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
@@ -76,6 +77,22 @@ final class PauseTest {
 
         assertThat(queue.expire(now())).isEmpty();
         assertThat(queue.next()).isSameAs(sent);
+    }
+
+    @Test
+    void aGapOfMoreThanThreeSecondsCountsAsOnePeriod() {
+        AtomicInteger pauses = new AtomicInteger();
+        for (int gap = 1; gap <= 2; gap++) {
+            nanos.addAndGet(3_000_000_000L);
+            millis.addAndGet(3_000);
+            assertThat(clock.now(pauses::incrementAndGet)).isEqualTo(gap * 3_000_000_000L);
+        }
+        assertThat(pauses).hasValue(0);
+
+        nanos.addAndGet(3_000_000_001L);
+
+        assertThat(clock.now(pauses::incrementAndGet)).isEqualTo(6_500_000_000L);
+        assertThat(pauses).hasValue(1);
     }
 
     private long now() {

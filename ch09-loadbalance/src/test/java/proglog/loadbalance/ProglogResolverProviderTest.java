@@ -1,6 +1,7 @@
 package proglog.loadbalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.LoadBalancerProvider;
@@ -11,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How gRPC finds the resolver of a cluster's servers.
 final class ProglogResolverProviderTest {
@@ -67,5 +70,13 @@ final class ProglogResolverProviderTest {
     void findsInternetAddresses() {
         assertThat(provider.getProducedSocketAddressTypes())
                 .containsExactly(InetSocketAddress.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"proglog:///127.0.0.1:0", "proglog:////127.0.0.1:8400"})
+    void rejectsAServerThatCannotBeCalled(String target) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> BalancedChannel.open(target, InsecureChannelCredentials.create()))
+                .withMessageStartingWith("a target is ");
     }
 }

@@ -89,4 +89,18 @@ final class ProglogTest {
                 .withThrowableThat()
                 .withMessageContaining("the producer is closed");
     }
+
+    @Test
+    void anInterruptedThreadClosesItAndStaysInterrupted() {
+        Thread.currentThread().interrupt();
+        proglog.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThatThrownBy(() -> proglog.log().offsets()).hasMessage("the log is closed");
+    }
+
+    @Test
+    void saysThatTheServerHasNoNamedLogs() {
+        assertThatThrownBy(() -> proglog.logs().list()).hasMessageContaining("has no named logs");
+    }
 }

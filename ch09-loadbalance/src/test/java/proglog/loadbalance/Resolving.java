@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import proglog.grpc.ServerInfo;
 
 /// A resolver in a channel, with the results that the channel got. For many threads.
 final class Resolving extends NameResolver.Listener2 implements AutoCloseable {
@@ -25,6 +26,7 @@ final class Resolving extends NameResolver.Listener2 implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
     private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<Boolean> rejections = new CopyOnWriteArrayList<>();
     private final ClusterResolver resolver;
 
     private Resolving(List<String> seeds) {
@@ -58,6 +60,21 @@ final class Resolving extends NameResolver.Listener2 implements AutoCloseable {
         return told.isEmpty() ? "" : told.getLast();
     }
 
+    /// Tells the resolver of a response from `address`.
+    void hear(String address, long term, ServerInfo... servers) {
+        context.execute(() -> resolver.heard(address, new ClusterMembers(term, List.of(servers))));
+    }
+
+    /// Whether each error so far was marked as a rejected handshake.
+    List<Boolean> rejections() {
+        return List.copyOf(rejections);
+    }
+
+    /// Tells the resolver that its watch of `address` has failed.
+    void lose(String address, Status reason) {
+        context.execute(() -> resolver.lost(address, reason));
+    }
+
     void refresh() {
         context.execute(resolver::refresh);
     }
@@ -65,6 +82,9 @@ final class Resolving extends NameResolver.Listener2 implements AutoCloseable {
     @Override
     public Status onResult2(ResolutionResult result) {
         var found = result.getAddressesOrError();
+        if (!found.hasValue()) {
+            rejections.add(TlsRefusal.isIn(found.getStatus().getCause()));
+        }
         told.add(found.hasValue() ? text(found.getValue()) : text(found.getStatus()));
         return Status.OK;
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
+import proglog.grpc.LogReplacedException;
 import proglog.loadbalance.SenderLogic.Step;
 
 /// When a producer opens a connection, sends on it, and gives it up.
@@ -165,6 +166,71 @@ final class SenderLogicTest {
         var _ = add(2);
 
         assertThat(connect(2)).isNotSameAs(connection);
+    }
+
+    @Test
+    void countsItsTimeoutsFromTheSendAndPausesAfterOne() {
+        var _ = add(100 * SECOND);
+        ProduceConnection first = ready(100 * SECOND);
+        assertThat(logic.maxWaitNanos(101 * SECOND)).isEqualTo(29 * SECOND);
+        send(101 * SECOND);
+
+        assertThat(logic.maxWaitNanos(102 * SECOND)).isEqualTo(2 * SECOND);
+        assertThat(logic.next(104 * SECOND - 1, false)).isEmpty();
+        assertThat(logic.next(104 * SECOND, false))
+                .contains(new Step.Abandon(first, "no response for 3 s"));
+        assertThat(logic.maxWaitNanos(104 * SECOND)).isEqualTo(SECOND / 4);
+        assertThat(logic.next(104 * SECOND + SECOND / 4 - 1, false)).isEmpty();
+    }
+
+    @Test
+    void aCallerMaySendOnlyOnAYoungConnectionThatIsReadyAndUnused() {
+        var _ = add(100 * SECOND);
+        var _ = add(100 * SECOND);
+        connect(100 * SECOND);
+        assertThat(logic.canSendAlone(100 * SECOND)).isFalse();
+
+        channel.isReady = true;
+        assertThat(logic.canSendAlone(110 * SECOND - 1)).isTrue();
+        assertThat(logic.canSendAlone(110 * SECOND)).isFalse();
+
+        send(100 * SECOND);
+        assertThat(logic.canSendAlone(100 * SECOND)).isFalse();
+    }
+
+    @Test
+    void failsAFirstBatchInDoubtAfterAPauseOfTheProcess() {
+        CompletableFuture<Long> send = add(0);
+        ProduceConnection connection = ready(0);
+        send(0);
+
+        logic.paused();
+        logic.ended(connection, new OutcomeUnknownException("who knows"), 0);
+        failExpired(0);
+
+        assertThat(send.exceptionNow()).hasMessageContaining("this process has paused");
+    }
+
+    @Test
+    void failsAllBatchesWhenTheLogWasReplaced() {
+        var _ = add(0);
+        var _ = add(0);
+        ProduceConnection connection = ready(0);
+        send(0);
+
+        assertThat(logic.ended(connection, new LogReplacedException("another log"), 0))
+                .hasSize(2)
+                .noneMatch(ProducerBatch::isOutcomeUnknown);
+    }
+
+    @Test
+    void pausesTwiceAsLongAfterTheSecondFailure() {
+        var _ = add(SECOND);
+        logic.ended(connect(SECOND), notNow, SECOND);
+        assertThat(logic.maxWaitNanos(SECOND)).isEqualTo(SECOND / 100);
+
+        logic.ended(connect(2 * SECOND), notNow, 2 * SECOND);
+        assertThat(logic.maxWaitNanos(2 * SECOND)).isEqualTo(SECOND / 50);
     }
 
     private CompletableFuture<Long> add(long now) {

@@ -2,6 +2,7 @@ package proglog.loadbalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +71,34 @@ final class SequencesTest {
         assertThatThrownBy(() -> sequences.take(Deadline.after(Duration.ofMillis(20))))
                 .isInstanceOf(LogUnavailableException.class)
                 .hasMessage("too many appends are waiting");
+    }
+
+    @Test
+    void anInterruptEndsTheWaitAndIsKept() {
+        for (int i = 0; i < 32; i++) {
+            take();
+        }
+
+        Thread.currentThread().interrupt();
+        Throwable failure = catchThrowable(() -> sequences.take(Deadline.never()));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(failure).hasMessage("interrupted before the append began");
+    }
+
+    @Test
+    void aNewProducerIdEndsTheWait() throws InterruptedException {
+        ProducerSequence oldest = take();
+        for (int i = 1; i < 32; i++) {
+            take();
+        }
+
+        try (var next = Background.start(() -> sequences.take(Deadline.never()))) {
+            next.awaitBlockedIn(Sequences.class);
+            sequences.forgotten(oldest);
+
+            assertThat(next.result()).isEqualTo(new ProducerSequence(8, 1));
+        }
     }
 
     private ProducerSequence take() {

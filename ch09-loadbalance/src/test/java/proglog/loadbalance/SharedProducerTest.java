@@ -19,6 +19,7 @@ import proglog.InMemoryLog;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
+import proglog.ProducerSequence;
 import proglog.grpc.RemoteLog;
 import proglog.grpc.StagedLog;
 
@@ -135,6 +136,44 @@ final class SharedProducerTest {
         assertThat(full.failure())
                 .isInstanceOf(LogUnavailableException.class)
                 .hasMessageContaining("no room");
+    }
+
+    @Test
+    void aLargeAppendMakesACallOfItsOwn() {
+        for (int bytes : List.of(1, 64 * 1024, 64 * 1024 + 1)) {
+            shared.append(Batch.of(Bytes.wrap(new byte[bytes])), Deadline.never());
+        }
+
+        assertThat(log.appends())
+                .extracting(batch -> batch.sequence().isNone())
+                .containsExactly(true, false, true);
+    }
+
+    @Test
+    void releasingClosesTheProducerAndAppendsGoOnWithoutIt() {
+        Producer only =
+                Producer.start(
+                        served.channel(),
+                        ProducerConfig.defaults(),
+                        new SplittableRandom(1),
+                        new SeenOffsets(),
+                        SendResults.NO_LISTENER);
+        RetryingLog busy =
+                new RetryingLog(
+                        remote,
+                        new Attempts(Duration.ofHours(1)),
+                        new Sequences(() -> 7),
+                        new SeenOffsets(),
+                        () -> only,
+                        () -> 1_000_000_000);
+        busy.append(Bytes.utf8("alone"));
+        busy.append(Bytes.utf8("shared"));
+
+        busy.release();
+
+        assertThat(only.isClosed()).isTrue();
+        assertThat(busy.append(Bytes.utf8("alone again"))).isEqualTo(2);
+        assertThat(log.appends().getLast().sequence()).isEqualTo(new ProducerSequence(7, 65));
     }
 
     private static Bytes kilobytes(int count) {

@@ -53,6 +53,31 @@ final class SilenceTest {
         assertThat(checks).isEmpty();
     }
 
+    @Test
+    void countsFromTheOldestRequestThatWaits() {
+        now = Duration.ofHours(1).toNanos();
+        call(1, 0, Duration.ofMillis(999), Status.CANCELLED);
+        assertThat(silence.isLong()).isFalse();
+
+        now += Duration.ofMillis(1).toNanos();
+        assertThat(silence.isLong()).isTrue();
+    }
+
+    @Test
+    void sendsACompleteHealthCheck() {
+        ScriptedChannel channel = new ScriptedChannel();
+        ClientStreamTracer tracer =
+                new Silence(() -> channel, () -> now)
+                        .newClientStreamTracer(
+                                ClientStreamTracer.StreamInfo.newBuilder().build(), new Metadata());
+
+        tracer.outboundMessage(0);
+        tracer.streamClosed(Status.CANCELLED);
+
+        assertThat(channel.untaken()).isOne();
+        assertThat(channel.take().call()).matches(call -> call.isListening && call.isHalfClosed);
+    }
+
     private void call(int requests, int responses, Duration wait, Status end) {
         ClientStreamTracer tracer =
                 silence.newClientStreamTracer(
