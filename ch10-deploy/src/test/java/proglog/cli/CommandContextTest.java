@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.grpc.Terminal;
 
 /// What a command learns from its environment.
@@ -37,5 +41,26 @@ final class CommandContextTest {
                 .isEqualTo(home.resolve("target/cluster"));
         assertThat(with(Map.of("PROGLOG_CLUSTER_DIR", "x/../elsewhere")).cluster().path())
                 .isEqualTo(elsewhere);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9400, 9400", "tcp://10.0.0.1:9400, 8400"})
+    void takesOnlyANumberAsThePort(String variable, int port) {
+        assertThat(with(Map.of("PROGLOG_PORT", variable)).defaultPort()).isEqualTo(port);
+    }
+
+    @Test
+    void anInstalledProgramCallsItselfByItsName() {
+        StringWriter said = new StringWriter();
+        RenamingWriter.to(new PrintWriter(said), "proglog").write("run ./proglog up!", 4, 12);
+
+        assertThat(said).hasToString("proglog up");
+        assertThat(with(Map.of("PROGLOG_PROGRAM", "proglog")).program()).contains("proglog");
+    }
+
+    @Test
+    void theSuppliedAclIsThatOfTheProject() {
+        assertThat(SuppliedAccessList.of(with(Map.of())).folder())
+                .isEqualTo(Path.of("ch10-deploy/logs/acl").toAbsolutePath());
     }
 }

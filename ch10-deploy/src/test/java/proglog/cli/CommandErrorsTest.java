@@ -98,6 +98,20 @@ final class CommandErrorsTest {
                 .contains("the next 90 offsets", "./proglog positions 'billing' --reset first");
     }
 
+    @Test
+    void namesThePartitionThatLacksAnOffset() {
+        var deleted = new OffsetOutOfRangeException(1, new OffsetRange(2, 3));
+
+        assertThat(report(LostPositionException.inPartition(4, deleted))).isEqualTo(5);
+        assertThat(said.toString()).contains("offset 1 is outside [2, 3) in partition 4");
+    }
+
+    @Test
+    void addsAdviceOnlyToAKnownSymptom() {
+        assertThat(ConnectionAdvice.addTo("it does not speak TLS"))
+                .startsWith("it does not speak TLS; leave out --certs");
+    }
+
     private int report(Exception failure) {
         return new CommandErrors().handleExecutionException(failure, command, command.parseArgs());
     }

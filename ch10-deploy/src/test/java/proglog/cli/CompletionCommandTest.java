@@ -24,6 +24,7 @@ final class CompletionCommandTest {
         assertThat(Main.commandLine().setOut(new PrintWriter(script)).execute("completion"))
                 .isZero();
 
+        assertThat(script.toString()).contains("_proglog_bench_storage()");
         assertThat(commands)
                 .contains("up")
                 .allMatch(command -> script.toString().contains("_proglog_" + command + "()"));

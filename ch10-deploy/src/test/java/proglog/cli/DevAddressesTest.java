@@ -1,10 +1,16 @@
 package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.cli.KafkaVariables.Listener;
@@ -36,5 +42,50 @@ final class DevAddressesTest {
         InetAddress local = InetAddress.ofLiteral(used);
 
         assertThat(socket.advertised().apply(local, local)).hasToString(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost, 127.0.0.1:1, localhost:9092",
+        "0.0.0.0, 127.0.0.1:1, localhost:9092",
+        "192.0.2.7, 192.0.2.7:1, 192.0.2.7:9092"
+    })
+    void showsAnAddressThatThisMachineCanUse(String bind, String local, String shown) {
+        DevAddresses addresses = DevAddresses.of(bind, false);
+
+        assertThat(addresses.local(1)).hasToString(local);
+        assertThat(addresses.shown(new Listener(9092, Optional.empty()))).hasToString(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.7, localhost:9092", "192.0.2.8, 192.0.2.7:9092"})
+    void inAContainerOnlyANeighbourIsToldItsAddress(String remote, String told)
+            throws SocketException {
+        var listener = new Listener(9092, Optional.empty());
+        var sockets = DevAddresses.of("0.0.0.0", true).sockets(listener);
+        InetAddress local = InetAddress.ofLiteral("192.0.2.7");
+
+        assertThat(sockets).hasSize(1);
+        assertThat(sockets.getFirst().advertised().apply(local, InetAddress.ofLiteral(remote)))
+                .hasToString(told);
+    }
+
+    @Test
+    void namesTheOptionThatChangesATakenAddress() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            var address = (InetSocketAddress) taken.getLocalSocketAddress();
+
+            assertThatThrownBy(() -> DevAddresses.requireFree(address, "--kafka-port"))
+                    .hasMessageStartingWith("cannot listen on 127.0.0.1:" + address.getPort())
+                    .hasMessageEndingWith("with --kafka-port or --bind-addr");
+        }
+    }
+
+    @Test
+    void localhostListensOnIpv6TooIfThereIsOne() throws SocketException {
+        boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null;
+        var listener = new Listener(9092, Optional.empty());
+
+        assertThat(DevAddresses.of("localhost", false).sockets(listener)).hasSize(hasIpv6 ? 2 : 1);
     }
 }

@@ -37,4 +37,18 @@ final class DevDirectoryTest {
                     .containsExactlyInAnyOrder(kept.toFile(), running.path().toFile());
         }
     }
+
+    @Test
+    void aKeptDirectoryHasOneNodeAtATimeAndKeepsItsFiles() throws IOException {
+        Files.createFile(scratch.resolve(".gitkeep"));
+        try (DevDirectory _ = DevDirectory.kept(scratch)) {
+            Files.createFile(scratch.resolve("node"));
+
+            assertThatThrownBy(() -> DevDirectory.kept(scratch))
+                    .hasMessage("another proglog dev is using " + scratch);
+        }
+        DevDirectory.kept(scratch).close();
+
+        assertThat(scratch.resolve("node")).exists();
+    }
 }

@@ -93,6 +93,19 @@ final class InitCommandTest {
         assertThat(file).doesNotExist();
     }
 
+    @Test
+    void aNodeThatJoinsDoesNotBootstrap() {
+        Map<Setting, String> given =
+                Map.of(
+                        Setting.BIND_ADDR, "10.0.0.1",
+                        Setting.GOSSIP_PORT, "x",
+                        Setting.START_JOIN_ADDRS, "b");
+
+        assertThat(new HostSettings(given, folder).all())
+                .containsEntry(Setting.BOOTSTRAP, "false")
+                .containsEntry(Setting.START_JOIN_ADDRS, "b");
+    }
+
     private TestCli.Result init(String... options) {
         String[] words = new String[options.length + 3];
         words[0] = "init";

@@ -1,12 +1,16 @@
 package proglog.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
+import proglog.loadbalance.Message;
 
 final class JsonMessagesTest {
 
@@ -42,5 +46,27 @@ final class JsonMessagesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JsonMessages.parse(latin))
                 .withMessageContaining("UTF-8");
+    }
+
+    @Test
+    void readsTextBase64AndNull() {
+        String line =
+                "\uFEFF{\"offset\":7,\"keyBase64\":\"aw==\",\"text\":\"v\","
+                        + "\"headers\":[{\"name\":\"h\",\"text\":null}]}";
+
+        assertThat(JsonMessages.parse(Bytes.utf8(line)))
+                .contains(Message.of("v").withKey("k").withHeader("h", Bytes.NULL));
+    }
+
+    @Test
+    void saysHowToRepairTheInput() {
+        Map.of(
+                        "[\0{\0", "save it as UTF-8",
+                        "{}\r{}", "add -D '\\r'",
+                        "7", "as consume -J prints it",
+                        "{\"text\":\"\",\"headers\":[{\"key\":\"\"}]}", "name, text, base64")
+                .forEach((line, advice) ->
+                        assertThatThrownBy(() -> JsonMessages.parse(Bytes.utf8(line)))
+                                .hasMessageEndingWith(advice));
     }
 }

@@ -3,9 +3,13 @@ package proglog.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.HostPort;
@@ -51,7 +55,7 @@ final class KafkaVariablesTest {
     @ParameterizedTest
     @CsvSource({
         "SSL://:9093, '', asks for SSL",
-        "OUT://:9093, OUT:SASL_PLAINTEXT, asks for SASL_PLAINTEXT",
+        "OUT://:9093, 'IN:PLAINTEXT,OUT:SASL_PLAINTEXT', asks for SASL_PLAINTEXT",
         "localhost:9092, '', is not NAME://host:port",
         "CONTROLLER://:9093, '', only a controller"
     })
@@ -65,5 +69,29 @@ final class KafkaVariablesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(variables::listeners)
                 .withMessageContaining(reason);
+    }
+
+    @Test
+    void takesTheAdvertisedListenersFromTheScriptOfTestcontainers(@TempDir Path folder)
+            throws IOException {
+        Path script =
+                Files.writeString(
+                        folder.resolve("start.sh"),
+                        "#!/bin/bash\nexport KAFKA_ADVERTISED_LISTENERS=A://k:1,,B://:2\nrun\n");
+
+        var variables = new KafkaVariables(Map.of("CLUSTER_ID", " x ")).withScript(script);
+
+        assertThat(variables.listeners())
+                .containsExactly(listener(1, "k:1"), new Listener(2, Optional.empty()));
+        assertThat(variables.clusterId()).contains("x");
+    }
+
+    @Test
+    void aBlankVariableIsNotSet() {
+        var variables =
+                new KafkaVariables(Map.of("KAFKA_NUM_PARTITIONS", " ", "KAFKA_LISTENERS", ""));
+
+        assertThat(variables.autoCreatedPartitions()).isOne();
+        assertThat(variables.listeners()).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Unzipped;
 import proglog.agent.Backup;
 import proglog.agent.BackupSource;
+import proglog.grpc.Terminal;
 
 /// A backup is read as people keep it: compressed, or through a pipe.
 final class KeptBackupTest {
@@ -136,6 +138,25 @@ final class KeptBackupTest {
         Backup.verify(BackupSource.of(file).reportingTo(read::addAndGet));
 
         assertThat(BackupArgument.progress(read.get(), Files.size(file))).startsWith("100% of ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 100% of %s KiB have been read", "true, ): %s KiB have been read"})
+    void aNoticeShowsTheProgress(boolean isPiped, String notice) {
+        var argument = new BackupArgument(isPiped ? Path.of("-") : folder.resolve("hole.backup"));
+        var terminal = new Terminal(new ByteArrayInputStream(backup), new ByteArrayOutputStream());
+
+        Notices.expect(
+                notice.replace("%s", String.valueOf(backup.length / 1024)),
+                wait -> {
+                    BackupArgument.Reader reader =
+                            source -> {
+                                String result = Backup.verify(source);
+                                wait.run();
+                                return result;
+                            };
+                    assertThatNoException().isThrownBy(() -> argument.read(terminal, reader));
+                });
     }
 
     private TestCli.Result restore(InputStream in) {

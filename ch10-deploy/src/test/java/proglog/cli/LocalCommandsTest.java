@@ -2,18 +2,24 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.Background;
 import proglog.agent.Setting;
 import proglog.consensus.EngineKind;
 
@@ -152,6 +158,51 @@ final class LocalCommandsTest {
         assertThat(cli.run("down"))
                 .extracting(TestCli.Result::exitCode, TestCli.Result::printed)
                 .containsExactly(0, "no node was running; data stays in %s\n".formatted(folder));
+    }
+
+    @Test
+    void printALineThatHasNotEndedYet() throws IOException {
+        cli.directory().write(new ClusterPlan(1, 9400));
+        LocalNode node = cli.directory().nodes().getFirst();
+        assertThat(cli.run("logs", "0")).isEqualTo(ended(1, "node-0 has no server log yet"));
+        Files.createDirectories(node.folder());
+        Files.writeString(node.log(), "\none\nt");
+
+        assertThat(cli.run("logs", "node-0", "-n", "1").printed()).isEqualTo("t");
+        assertThat(cli.run("logs", "node-0", "-n", "2").printed()).isEqualTo("one\nt");
+    }
+
+    @Test
+    void followTheServerLogUntilTheOutputFails() throws IOException, InterruptedException {
+        cli.directory().write(new ClusterPlan(1, 9400));
+        LocalNode node = cli.directory().nodes().getFirst();
+        Files.createDirectories(node.folder());
+        Files.writeString(node.log(), "1");
+        CountDownLatch read = new CountDownLatch(1);
+        OutputStream full =
+                new OutputStream() {
+                    @Override
+                    public void write(int character) throws IOException {
+                        if (character != '1') {
+                            throw new IOException("No space left on device");
+                        }
+                        read.countDown();
+                    }
+                };
+
+        try (var following =
+                Background.start(
+                        () -> cli.exitCode(new BufferedOutputStream(full), "logs", "0", "-f"))) {
+            read.await();
+            Files.writeString(node.log(), "2", StandardOpenOption.APPEND);
+
+            assertThat(following.result()).isOne();
+        }
+    }
+
+    @Test
+    void sayWhichNodeLeads() {
+        assertThat(LocalCommand.describeLeader(Optional.of("node-1"))).isEqualTo("node-1 leads");
     }
 
     private static TestCli.Result ended(int exitCode, String reason) {

@@ -81,4 +81,14 @@ final class LocalNodeTest {
                 .contains("engine: course")
                 .endsWith("election-timeout: '300ms'", "trace-produce: 'true'");
     }
+
+    @Test
+    void itsSettingsNameItsPorts() {
+        ClusterDirectory directory = new ClusterDirectory(CLUSTER_SCHEME);
+
+        assertThat(SECOND.yaml(directory, List.of(SECOND), new ClusterPlan(2, 9400)).lines())
+                .contains("gossip-port: 9411", "raft-port: 9412", "kafka-port: 9415")
+                .contains("acl-model-file: '%s'".formatted(Path.of("cluster/acl/model.conf")));
+        assertThat(directory.moving()).hasParentRaw(CLUSTER_SCHEME);
+    }
 }

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import proglog.agent.Version;
 
 final class MainTest {
 
@@ -77,6 +80,8 @@ final class MainTest {
                     consume -n 3 | use --count
                     consume -o start | use --from, --since or --tail
                     consume orders | 'orders'; for a topic, use --topic orders
+                    consume --count | (<n>)
+                    groups --list | the command lists all
                     servers orders | unknown argument 'orders'
                     produce -k 4711 | with -K : the line 4711:ink has the key 4711
                     topic list -X brokers=localhost | rpc-port, such as 127.0.0.1:8400
@@ -117,6 +122,28 @@ final class MainTest {
         bash.waitFor();
 
         assertThat(said.lines().map(String::strip)).containsExactly("--follow", "example");
+    }
+
+    @Test
+    void printsItsVersion() {
+        assertThat(run("--version")).isZero();
+        assertThat(printed.toString()).startsWith("proglog " + Version.text() + ", serves");
+    }
+
+    @Test
+    void buildsOnlyTheCommandThatIsAskedFor() {
+        assertThat(Main.commandLine(CommandContext.system(), List.of("logs")).getSubcommands())
+                .containsOnlyKeys("logs");
+    }
+
+    @Test
+    void theHelpOfASettingIsASentenceWithItsDefault() {
+        CommandSpec config = ConfigCommand.commandLine().getCommandSpec();
+
+        assertThat(config.findOption("--rpc-port").description())
+                .containsExactly("Port for clients. Default: 8400.");
+        assertThat(config.findOption("--zone").description()[0]).endsWith("different zones.");
+        assertThat(config.findOption("--data").longestName()).isEqualTo("--data-dir");
     }
 
     private int run(String... arguments) {

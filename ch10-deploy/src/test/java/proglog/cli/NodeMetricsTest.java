@@ -2,10 +2,19 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import proglog.Background;
+import proglog.Bytes;
+import proglog.http.HttpLimits;
+import proglog.http.HttpServer;
+import proglog.http.Response;
 
 final class NodeMetricsTest {
 
@@ -67,5 +76,43 @@ final class NodeMetricsTest {
                 .containsPattern("lost +none")
                 .containsPattern("orders +node-0");
         assertThat(status.allHaveLeaders()).isFalse();
+    }
+
+    @Test
+    void showsANamedLogAsItsLeaderReportsIt() {
+        NodeMetrics metrics =
+                NodeMetrics.parse(
+                        """
+                        proglog_logs_has_leader{proglog_log="orders"} 1.0
+                        proglog_logs_leading{proglog_log="orders"} 1.0
+                        proglog_logs_term{proglog_log="orders"} 3.0
+                        proglog_logs_offset_first{proglog_log="orders"} 4.0
+                        proglog_logs_offset_next{proglog_log="orders"} 9.0
+                        proglog_logs_read_records_total{proglog_log="deleted"} 1.0
+                        """);
+        NamedLogStatus status = new NamedLogStatus(Map.of("node-0", metrics));
+
+        assertThat(Rows.of(status.table()::print)).hasSize(2).endsWith("orders|node-0|3|[4, 9)|-|-");
+        assertThat(status.allHaveLeaders()).isTrue();
+    }
+
+    @Test
+    void aDevNodeServesKafkaWithoutCertificates() {
+        String kafka = "proglog_kafka_connections 0.0\n";
+
+        assertThat(NodeMetrics.parse(kafka).isDev()).isTrue();
+        assertThat(NodeMetrics.parse(kafka + "proglog_files_newest 1.0").isDev()).isFalse();
+        assertThat(NodeMetrics.parse("").isDev()).isFalse();
+    }
+
+    @Test
+    void readsTheAdminPortOfANode() throws IOException {
+        var here = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
+        Response page = new Response(200, Map.of(), Bytes.utf8("proglog_raft_leading 1.0\n"));
+        try (HttpServer admin = HttpServer.start(here, HttpLimits.standard(), _ -> page)) {
+            LocalNode node = new LocalNode(Path.of("cluster"), 0, admin.address().getPort() - 3);
+
+            Background.until(() -> NodeMetrics.of(node).filter(NodeMetrics::leads).isPresent());
+        }
     }
 }

@@ -76,4 +76,14 @@ final class PidFileTest {
     void isEmptyWithoutAFile() throws IOException {
         assertThat(new PidFile(folder.resolve("pid")).find()).isEmpty();
     }
+
+    @Test
+    void findsNothingOnceItIsDeleted() throws IOException {
+        PidFile file = new PidFile(folder.resolve("pid"));
+        file.write(self);
+
+        file.delete();
+
+        assertThat(file.find()).isEmpty();
+    }
 }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.OutcomeUnknownException;
+import proglog.grpc.WaitNotice;
 
 final class RebalanceProgressTest {
 
@@ -20,5 +23,17 @@ final class RebalanceProgressTest {
         assertThatThrownBy(() -> progress.pause(Duration.ZERO))
                 .isInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("node-3 is down");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', copying", "node-3 is down, node-3 is down"})
+    void aNoticeNamesTheObstacleOrTheState(String obstacle, String notice) {
+        Notices.expect(
+                notice,
+                wait -> {
+                    WaitNotice.waitFor("the rebalance");
+                    new RebalanceProgress(Duration.ZERO).explain(obstacle, "copying");
+                    wait.run();
+                });
     }
 }

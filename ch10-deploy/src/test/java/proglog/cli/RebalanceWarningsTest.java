@@ -41,4 +41,15 @@ final class RebalanceWarningsTest {
         assertThat(inZones("a", "a", "b", "b").lostZone(last)).isEmpty();
         assertThat(inZones("", "", "", "").lostZone(last)).isEmpty();
     }
+
+    @Test
+    void namesANodeWithoutRoomAndTheLastZone() {
+        RebalanceResponse.Builder plan = inZones("a", "b").plan().toBuilder();
+        plan.getNodesBuilder(1).setLacksRoom(true);
+        RebalanceWarnings warnings = new RebalanceWarnings(plan.build());
+
+        assertThat(warnings.shortfalls()).singleElement().asString().startsWith("n1 has no room");
+        assertThat(warnings.lostZone(List.of("n0")).orElseThrow()).contains("only one zone is");
+        assertThat(inZones("", "", "").lostZone(List.of("n0"))).isPresent();
+    }
 }

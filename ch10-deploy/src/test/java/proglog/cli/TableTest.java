@@ -2,6 +2,7 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -17,7 +18,7 @@ final class TableTest {
         table.add(List.of("long-name", ""));
         StringWriter out = new StringWriter();
 
-        table.print(new PrintWriter(out));
+        table.print(new PrintWriter(new BufferedWriter(out)));
 
         assertThat(out.toString().lines())
                 .containsExactly("node       role", "a          follower", "long-name");

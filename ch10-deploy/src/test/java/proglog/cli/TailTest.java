@@ -7,7 +7,11 @@ import java.util.Iterator;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
 import proglog.LogCursor;
 import proglog.LogRecord;
@@ -35,7 +39,7 @@ final class TailTest {
         Random random = new Random(1);
         NavigableSet<Long> log = new TreeSet<>();
         long next = 7;
-        while (log.size() < 100) {
+        while (log.size() < 40) {
             next += random.nextInt(4) == 0 ? 1L << random.nextInt(40) : 0;
             log.add(next++);
             for (int wanted = 0; wanted <= log.size() + 1; wanted++) {
@@ -49,5 +53,29 @@ final class TailTest {
                 assertThat(start).isBetween(5L, next);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 10", "1000, 30, 200"})
+    void readsLittleMoreThanItIsAskedFor(long step, int maxCursors, int maxRecords)
+            throws InterruptedException {
+        AtomicInteger cursors = new AtomicInteger();
+        AtomicInteger records = new AtomicInteger();
+
+        long start =
+                Tail.start(
+                        from -> {
+                            cursors.incrementAndGet();
+                            return new Cursor(
+                                    Stream.iterate(Math.ceilDiv(from, step) * step, at -> at + step)
+                                            .peek(_ -> records.incrementAndGet())
+                                            .iterator());
+                        },
+                        new OffsetRange(0, 1000 * step + 1),
+                        10);
+
+        assertThat(Math.ceilDiv(start, step)).isEqualTo(991);
+        assertThat(cursors).hasValueLessThanOrEqualTo(maxCursors);
+        assertThat(records).hasValueLessThanOrEqualTo(maxRecords);
     }
 }

@@ -70,6 +70,12 @@ final class TestCli implements AutoCloseable {
     }
 
     /// The client port of the first node.
+    CommandContext context() {
+        return new CommandContext(
+                environment,
+                new Terminal(InputStream.nullInputStream(), OutputStream.nullOutputStream()));
+    }
+
     int port() {
         return port;
     }

@@ -73,4 +73,29 @@ final class TopicViewTest {
                            "inSync": [], "first": null, "next": null, "bytes": null}]}
                         """);
     }
+
+    @Test
+    void sumsUpAHealthyTopic() {
+        TopicView healthy =
+                new TopicView("orders", List.of(LOGS.getFirst(), LOGS.getFirst()), _ -> true);
+
+        assertThat(rows(TopicView.summary(List.of(healthy))))
+                .containsExactly("orders|2|2|4 KiB|healthy");
+        assertThat(rows(healthy.facts()))
+                .containsExactly(
+                        "partitions|2",
+                        "size|4 KiB",
+                        "state|healthy",
+                        "keeps|all records",
+                        "config|retention.ms=1");
+    }
+
+    @Test
+    void aWorkingReplicaKnowsTheOffsetsWithoutALeader() {
+        LogInfo leaderless = LOGS.getFirst().toBuilder().setLeader("").build();
+        TopicView view = new TopicView("o", List.of(leaderless), _ -> true);
+
+        assertThat(rows(TopicView.summary(List.of(view))))
+                .containsExactly("o|1|2|2 KiB|1 without a leader");
+    }
 }

@@ -168,4 +168,17 @@ final class UserCommandTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
                 .isEqualTo("r--r-----");
     }
+
+    @Test
+    void saysWhatElseTheOperatorMustDo() throws IOException {
+        assertThat(succeed("add ann FILE"))
+                .contains("in the ACL of every node", "<host>:<kafka-port>", "location=ca.pem")
+                .endsWith("reloads it within a second\n");
+        assertThat(succeed("add root FILE")).doesNotContain("chown");
+
+        cli.directory().write(new ClusterPlan(1, 9400));
+        Files.createFile(Files.createDirectory(cli.directory().certificates()).resolve("root.pem"));
+        assertThat(succeed("add ann")).doesNotContain("same name", "chown", "every node");
+        assertThat(succeed("add root")).contains("root.pem has the same name");
+    }
 }

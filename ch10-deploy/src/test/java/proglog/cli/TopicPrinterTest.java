@@ -1,0 +1,94 @@
+package proglog.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import proglog.Background;
+import proglog.loadbalance.Message;
+
+/// `consume --topic`.
+final class TopicPrinterTest {
+
+    private final FakeNode node;
+
+    TopicPrinterTest(@TempDir Path folder) throws IOException {
+        node = new FakeNode(folder).add("t", "a", "b", "c").add("t:1", "x");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 0.0=a 0.1=b 0.2=c 1.0=x",
+        "--tail 1, 0.2=c 1.0=x",
+        "--from 2, 0.2=c",
+        "--since 2025-01-01T01:00:00Z, 0.1=b 0.2=c 1.0=x"
+    })
+    void printsEachPartitionFromItsStart(String option, String records) {
+        assertThat(node.rows(0, "consume --topic t -f %p.%o=%s\\n " + option))
+                .containsExactlyInAnyOrder(records.split(" "));
+        assertThat(node.positions("t")).isEmpty();
+    }
+
+    @Test
+    void aStartMayBeTheEndOfTheLongestPartition() {
+        assertThat(node.rows(0, "offsets --topic t")).containsExactly("0 [0, 3)", "1 [0, 1)");
+        assertThat(node.rows(0, "offsets")).containsExactly("[0, 0)");
+        assertThat(node.rows(0, "consume --topic t --from 3")).isEmpty();
+        assertThat(node.rows(5, "consume --topic t --from 4"))
+                .containsExactly("proglog: offset 4 is outside [0, 3)");
+    }
+
+    @Test
+    void aNamedConsumerContinuesAfterWhatItHasPrinted() {
+        node.positions("t:1").put("billing", 1L);
+
+        assertThat(node.rows(0, "consume --topic t --name billing --count 2"))
+                .containsExactly("a", "b");
+        assertThat(node.positions("t")).containsEntry("billing", 2L);
+        assertThat(node.rows(0, "consume --topic t --name billing")).containsExactly("c");
+    }
+
+    @Test
+    void aPositionPastTheEndNamesItsPartitionAndTheWayOut() {
+        node.positions("t:1").put("billing", 2L);
+
+        assertThat(node.rows(5, "consume --topic t --name billing"))
+                .containsExactly(
+                        "proglog: consumer 'billing' is at position 2, and that is past the end of"
+                                + " the log, [0, 1); to continue, run: ./proglog positions --log"
+                                + " t:1 'billing' --reset next");
+    }
+
+    @Test
+    void aFollowerFlushesAndSavesWhileItWaits() throws InterruptedException {
+        ByteArrayOutputStream seen = new ByteArrayOutputStream();
+        String[] command = "consume --topic t --name billing --follow --count 5".split(" ");
+
+        try (var following =
+                Background.start(
+                        () -> node.cli().exitCode(new BufferedOutputStream(seen), command))) {
+            Background.until(() ->
+                    node.positions("t").equals(Map.of("billing", 3L))
+                            && node.positions("t:1").equals(Map.of("billing", 1L)));
+            assertThat(seen.toString(StandardCharsets.UTF_8)).hasLineCount(4);
+            var _ = node.records("t:1").append(Message.of("y").toEnvelope());
+
+            assertThat(following.result()).isZero();
+            assertThat(seen.toString(StandardCharsets.UTF_8)).endsWith("y\n");
+        }
+    }
+}
