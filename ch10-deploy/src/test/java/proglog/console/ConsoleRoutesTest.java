@@ -187,7 +187,7 @@ final class ConsoleRoutesTest {
 
         assertThat(appended.body()).startsWith("{\"first\":0,\"next\":3,\"micros\":");
         assertThat(log.read(2).value()).isEqualTo(Bytes.utf8("hé"));
-        assertThat(get("/console/records?from=1&count=10&fresh=true").body())
+        assertThat(Searches.complete(() -> get("/console/records?from=1&count=10&fresh=true").body()))
                 .startsWith("{\"first\":0,\"next\":3,\"records\":[{\"offset\":1,")
                 .contains("\"offset\":2", "\"bytes\":3,\"value\":\"hé\",\"isText\":true");
         assertThat(get("/console/records?from=0&count=1").body()).doesNotContain("\"offset\":1");
@@ -268,6 +268,15 @@ final class ConsoleRoutesTest {
         assertThat(client.send(form, BodyHandlers.ofString()).statusCode()).isEqualTo(415);
         assertThat(post("/console/state", "{}").statusCode()).isEqualTo(405);
         assertThat(post("/console", "{}").statusCode()).isEqualTo(405);
+    }
+
+    @Test
+    void namesItsMethods() throws Exception {
+        HttpRequest options =
+                request("/console/records").method("OPTIONS", BodyPublishers.noBody()).build();
+
+        assertThat(header(client.send(options, BodyHandlers.ofString()), "allow"))
+                .isEqualTo("GET, HEAD, POST");
     }
 
     private HttpRequest.Builder request(String path) {

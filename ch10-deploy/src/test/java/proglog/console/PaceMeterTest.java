@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.opentelemetry.api.common.Attributes;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.InMemoryLog;
@@ -131,5 +137,68 @@ final class PaceMeterTest {
 
             assertThat(meter.now().appended()).isEqualTo(323);
         }
+    }
+
+    /// The buckets end at 1, 3 and 7 seconds, and at infinity.
+    @ParameterizedTest
+    @CsvSource({"20, 60, 20, 0, 2, 6.8", "0, 50, 0, 50, 3, 7", "0, 0, 0, 0, 0, 0"})
+    void interpolatesTheLatencyOfRecentAppends(
+            long first, long second, long third, long beyond, double median, double slowest) {
+        Iterator<MetricSnapshots> scrapes =
+                List.of(
+                                durations(5, 5, 5, 5),
+                                durations(5 + first, 5 + second, 5 + third, 5 + beyond))
+                        .iterator();
+        PaceMeter scripted = new PaceMeter(scrapes::next, nanos::get);
+        var _ = scripted.now();
+        pass(Duration.ofSeconds(8)); // the oldest that a sample may be
+
+        NodeStatus.Pace pace = scripted.now();
+
+        assertThat(pace.median()).isEqualTo(median, within(1e-9));
+        assertThat(pace.slowest()).isEqualTo(slowest, within(1e-9));
+    }
+
+    private static MetricSnapshots durations(long... counts) {
+        double[] bounds = {1, 3, 7, Double.POSITIVE_INFINITY};
+        return MetricSnapshots.of(
+                HistogramSnapshot.builder()
+                        .name("proglog_log_append_duration_seconds")
+                        .dataPoint(
+                                HistogramDataPointSnapshot.builder()
+                                        .classicHistogramBuckets(
+                                                ClassicHistogramBuckets.of(bounds, counts))
+                                        .build())
+                        .build());
+    }
+
+    @Test
+    void spendsATenthOfTheTimeOnSamplesAtMost() {
+        List<Long> seconds = new ArrayList<>();
+        nanos.set(Duration.ofSeconds(100).toNanos());
+        PaceMeter costly =
+                new PaceMeter(
+                        () -> {
+                            seconds.add(Duration.ofNanos(nanos.get()).toSeconds());
+                            pass(Duration.ofSeconds(2));
+                            return MetricSnapshots.of();
+                        },
+                        nanos::get);
+
+        for (int i = 0; i < 40; i++) {
+            var _ = costly.now();
+            pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(seconds).containsExactly(100L, 120L, 140L);
+    }
+
+    @Test
+    void aCounterThatHasNotChangedAddsNothing() {
+        var _ = log.append(Bytes.utf8("a"));
+        var _ = meter.now();
+        pass(Duration.ofSeconds(1));
+
+        assertThat(meter.now()).isEqualTo(NodeStatus.Pace.NONE);
     }
 }

@@ -1,6 +1,7 @@
 package proglog.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
+import proglog.LogUnavailableException;
 
 final class ReadPermitsTest {
 
@@ -43,5 +45,13 @@ final class ReadPermitsTest {
             areComplete.add(download.result());
         }
         assertThat(areComplete).contains(false);
+    }
+
+    @Test
+    void anInterruptedRequestGetsNoPermitAndKeepsItsInterrupt() {
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(new ReadPermits()::acquire).isInstanceOf(LogUnavailableException.class);
+        assertThat(Thread.interrupted()).isTrue();
     }
 }

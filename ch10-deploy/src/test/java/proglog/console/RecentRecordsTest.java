@@ -76,6 +76,30 @@ final class RecentRecordsTest {
                 .returns(true, RecordView::isCut);
     }
 
+    @Test
+    void readsEachRecordOnceAndDropsThoseThatAreDeleted() {
+        ScriptedLog watched = new ScriptedLog().fill(12, 0);
+        RecentRecords recent = new RecentRecords(watched);
+        assertThat(recent.now()).hasSize(10);
+
+        watched.fill(2, 0);
+        assertThat(recent.now()).hasSize(10).first().returns(13L, RecordView::offset);
+        watched.first = 12;
+
+        assertThat(recent.now()).map(RecordView::offset).containsExactly(13L, 12L);
+        assertThat(watched.reads).hasSize(12);
+    }
+
+    @Test
+    void dropsOlderRecordsIfItsBudgetLeavesAGap() {
+        var _ = log.append(Bytes.utf8("a"));
+        assertThat(offsets()).containsExactly(0L);
+
+        var _ = log.append(List.of(Bytes.utf8("b"), Bytes.wrap(new byte[4 * 1024 * 1024])));
+
+        assertThat(offsets()).containsExactly(2L);
+    }
+
     private static RecordView view(String value, int max) {
         return RecordView.of(record(Bytes.utf8(value)), max);
     }

@@ -1,17 +1,22 @@
 package proglog.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
 import proglog.InMemoryLog;
+import proglog.grpc.RejectedException;
+import proglog.http.BodyStream;
 import proglog.http.Caller;
 import proglog.http.Request;
 import proglog.http.Response;
@@ -65,6 +70,45 @@ final class RecordLimitsTest {
     void findsATextThatOverlapsItself() {
         assertThat(RecordSearch.contains(Bytes.utf8("aabaabaaab"), Bytes.utf8("aabaaab"))).isTrue();
         assertThat(RecordSearch.contains(Bytes.utf8("aabaabaab"), Bytes.utf8("aabaaab"))).isFalse();
+    }
+
+    @Test
+    void aFileMayBeAsLargeAsTheLimit() {
+        log.append(Bytes.wrap(new byte[MIB]));
+
+        assertThat(download(Collections.nCopies(64, "0")).status()).isEqualTo(200);
+    }
+
+    @Test
+    void anInterruptedDownloadFailsAndKeepsTheInterrupt() {
+        log.append(Bytes.utf8("a"));
+        BodyStream file = download(List.of("0")).stream().orElseThrow();
+        BodyStream.Sink stalled =
+                _ -> {
+                    throw new InterruptedException();
+                };
+
+        assertThatThrownBy(() -> file.writeTo(stalled)).isInstanceOf(IOException.class);
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, '', 200", "10000, '', 200", "1, INVALID_RECORD, 400", "1, TOO_LARGE, 413"})
+    void appendsUpToTenThousandCopiesUnlessTheLogRejectsThem(int copies, String reason, int status) {
+        ScriptedLog target = new ScriptedLog();
+        if (!reason.isEmpty()) {
+            target.rejection = Optional.of(new RejectedException(reason, "no"));
+        }
+        Bytes body = Bytes.utf8("{\"value\":\"a\",\"copies\":%s}".formatted(copies));
+        var headers = Map.of("content-type", List.of("application/json"));
+        var request = new Request("POST", "/", Map.of(), headers, body, Caller.UNKNOWN);
+        long begun = System.nanoTime();
+
+        Response response = new AppendRoute(target).append(request);
+
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(ConsoleJson.object(response.body()).orElseThrow().path("micros").asLong(0))
+                .isBetween(0L, (System.nanoTime() - begun) / 1000);
     }
 
     private Response download(List<String> offsets) {

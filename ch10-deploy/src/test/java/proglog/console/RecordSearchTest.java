@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
+import proglog.Consistency;
 import proglog.InMemoryLog;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
@@ -60,7 +61,7 @@ final class RecordSearchTest {
         query.put("count", String.valueOf(count));
         query.values().removeIf(value -> value == null);
 
-        RecordSearch.Found found = search.find(query(query));
+        RecordSearch.Found found = Searches.complete(() -> search.find(query(query)));
 
         assertThat(found.records().stream().map(LogRecord::value).map(Bytes::toUtf8))
                 .containsExactlyElementsOf(
@@ -73,13 +74,38 @@ final class RecordSearchTest {
         Map<String, String> query =
                 Map.of("from", "2025-01-01 08:00", "zone", "Europe/Paris", "count", "1");
 
-        assertThat(search.find(query(query)).records()).extracting(LogRecord::offset).contains(7L);
+        assertThat(Searches.complete(() -> search.find(query(query))).records())
+                .extracting(LogRecord::offset)
+                .contains(7L);
     }
 
     @Test
     void refusesAnOffsetThatIsNotThere() {
         assertThatThrownBy(() -> search.find(query(Map.of("from", "10", "count", "1"))))
                 .isInstanceOf(OffsetOutOfRangeException.class);
+    }
+
+    @Test
+    void aPageOfNoRecordsMayBeginAtTheEnd() {
+        assertThat(search.find(query(Map.of("from", "10", "count", "0"))).end()).isEqualTo(10);
+    }
+
+    @Test
+    void aPageEndsAtEightMebibytes() {
+        RecordSearch large = new RecordSearch(new ScriptedLog().fill(3, 4 << 20), ShownRecord::of);
+
+        assertThat(large.find(query(Map.of("from", "0", "count", "3"))).end()).isLessThan(3);
+    }
+
+    @Test
+    void onlyAFreshSearchAsksTheLeader() {
+        ScriptedLog replica = new ScriptedLog().fill(1, 0);
+        RecordSearch ofReplica = new RecordSearch(replica, ShownRecord::of);
+
+        ofReplica.find(query(Map.of("from", "0", "count", "1")));
+        assertThat(replica.reads).isEmpty();
+        ofReplica.find(query(Map.of("from", "0", "count", "1", "fresh", "true")));
+        assertThat(replica.reads).containsExactly(Consistency.LINEARIZABLE);
     }
 
     private static RecordQuery query(Map<String, String> parameters) {

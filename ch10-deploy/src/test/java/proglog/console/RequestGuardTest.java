@@ -95,6 +95,14 @@ final class RequestGuardTest {
                         headers.containsKey("access-control-allow-headers") == (shownTo != null));
     }
 
+    @ParameterizedTest
+    @CsvSource({"https://log-2.example.org, 200", "http://log-2.example.org, 403"})
+    void anOriginWithoutAPortHasThatOfItsScheme(String origin, int status) throws IOException {
+        consoles.add("log-2.example.org:443");
+
+        assertThat(ask("GET", "127.0.0.1:8403", origin, "").status()).isEqualTo(status);
+    }
+
     /// What came back.
     ///
     /// @param status the status code

@@ -1,11 +1,16 @@
 package proglog.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
+import proglog.http.BodyStream;
+import proglog.http.Request;
 
 /// Viewers get the newest state; without viewers there is no polling.
 final class StateBroadcasterTest {
@@ -86,6 +91,38 @@ final class StateBroadcasterTest {
                     .hasMessage("the console is closed");
         }
         assertThat(broadcaster.addViewer()).isFalse();
+    }
+
+    @Test
+    void noCallKeepsOtherThreadsOut() throws InterruptedException {
+        assertThat(broadcaster.addViewer()).isTrue();
+        broadcaster.wakeUp();
+        broadcaster.awaitPollDue(0);
+        broadcaster.publish(Bytes.EMPTY);
+        assertThat(broadcaster.awaitNewer(0).number()).isEqualTo(broadcaster.number());
+        broadcaster.removeViewer();
+        broadcaster.close();
+
+        try (var other = Background.start(broadcaster::number)) {
+            assertThat(other.result()).isOne();
+        }
+    }
+
+    @Test
+    void aStreamThatEndsMakesRoomForAnotherViewer() {
+        BodyStream events =
+                new EventStream(broadcaster)
+                        .handle(new Request("GET", "/console/events", Map.of(), Bytes.EMPTY))
+                        .stream()
+                        .orElseThrow();
+        BodyStream.Sink gone =
+                _ -> {
+                    throw new IOException("the browser has gone");
+                };
+
+        for (int i = 0; i < 3; i++) {
+            assertThatThrownBy(() -> events.writeTo(gone)).hasMessage("the browser has gone");
+        }
     }
 
     private Background<Boolean> wanted(long millis) {

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import proglog.console.v1.GetSettingsRequest;
+import proglog.console.v1.GetSettingsResponse;
 import proglog.console.v1.GetStatusRequest;
 import proglog.console.v1.GetStatusResponse;
 
@@ -44,5 +46,33 @@ final class StatusServiceTest {
         assertThat(answers).extracting(StatusCodec::decode).containsExactly(status);
         assertThat(ends).containsExactly("completed");
         assertThat(consoles.hasAddress("node-1:8413")).isTrue();
+    }
+
+    @Test
+    void returnsItsSettings() {
+        List<SettingView> settings = List.of(new SettingView("zone", "a", "--zone"));
+        List<Object> heard = new ArrayList<>();
+
+        new StatusService(() -> status, settings, consoles)
+                .getSettings(
+                        GetSettingsRequest.getDefaultInstance(),
+                        new StreamObserver<>() {
+                            @Override
+                            public void onNext(GetSettingsResponse response) {
+                                heard.add(StatusCodec.decode(response));
+                            }
+
+                            @Override
+                            public void onError(Throwable failure) {
+                                heard.add(failure);
+                            }
+
+                            @Override
+                            public void onCompleted() {
+                                heard.add("completed");
+                            }
+                        });
+
+        assertThat(heard).containsExactly(settings, "completed");
     }
 }

@@ -109,9 +109,11 @@ final class TopicSearchTest {
         LogRecord late = log.put(FAR, Instant.EPOCH, Message.of("late"));
         RecordSearch search = new RecordSearch(log, NamedLogs::opened);
 
-        assertThat(search.find(new RecordQuery("0", "99", Bytes.EMPTY, 9, true, ZoneOffset.UTC)))
+        var before = new RecordQuery("0", "99", Bytes.EMPTY, 9, true, ZoneOffset.UTC);
+        assertThat(Searches.complete(() -> search.find(before)))
                 .isEqualTo(new RecordSearch.Found(List.of(early), 99, 99));
-        assertThat(search.find(new RecordQuery("6", "next", Bytes.EMPTY, 9, false, ZoneOffset.UTC)))
+        var after = new RecordQuery("6", "next", Bytes.EMPTY, 9, false, ZoneOffset.UTC);
+        assertThat(Searches.complete(() -> search.find(after)))
                 .isEqualTo(new RecordSearch.Found(List.of(late), FAR + 1, FAR + 1));
     }
 
@@ -152,5 +154,34 @@ final class TopicSearchTest {
 
         assertThat(page.records()).hasSize(1);
         assertThat(page.unavailable()).containsExactly(1, 2);
+    }
+
+    @Test
+    void aPageReadsLittleMoreThanItShowsAndSaysHowFarItHasCome() {
+        List<GappedLog> logs = List.of(addPartition(), addPartition());
+        for (int i = 0; i < 1000; i++) {
+            logs.get(i % 2).put(i / 2, Instant.ofEpochMilli(i), Message.of("v"));
+        }
+
+        TopicSearch.Page page = find(AMPLE, Map.of("count", "10"));
+
+        assertThat(page.records()).hasSize(10);
+        assertThat(page.reached()).isEqualTo(990);
+        assertThat(logs.get(0).reads() + logs.get(1).reads()).isLessThanOrEqualTo(24);
+    }
+
+    @Test
+    void aLastPageThatIsFullHasNoCursor() {
+        addPartition().put(0, Instant.EPOCH, Message.of("v"));
+
+        assertThat(find(AMPLE, Map.of("count", "1")).cursor()).isEmpty();
+    }
+
+    @Test
+    void aSearchWithoutTimeStillReadsAWindowOfEachPartition() {
+        GappedLog log = addPartition();
+        IntStream.range(0, 1000).forEach(i -> log.put(i, Instant.ofEpochMilli(i), Message.of("v")));
+
+        assertThat(find(Duration.ZERO, Map.of("value", "none")).reached()).isEqualTo(1000 - 256);
     }
 }

@@ -1,0 +1,130 @@
+package proglog.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Bytes;
+import proglog.consensus.TestCertificates;
+import proglog.http.Caller;
+import proglog.http.Request;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.GroupInfo;
+import proglog.logs.v1.LogInfo;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.security.Subject;
+
+/// What the console shows of topics and of the groups that read them.
+final class TopicListTest {
+
+    private static final LogInfo FIRST =
+            LogInfo.newBuilder()
+                    .setLeader("a")
+                    .setFirst(2)
+                    .setNext(10)
+                    .setBytes(100)
+                    .putSettings("cleanup.policy", "compact")
+                    .addCopies(CopyInfo.newBuilder().setNode("a"))
+                    .build();
+    private static final LogInfo EMPTY = LogInfo.newBuilder().setLeader("b").build();
+    private static final LogInfo LEADERLESS = LogInfo.newBuilder().setNext(5).setBytes(7).build();
+    private static final LogInfo SILENT = LogInfo.getDefaultInstance();
+
+    private final TopicList topics =
+            new TopicList(
+                    false,
+                    new TreeMap<>(
+                            Map.of(
+                                    "t", List.of(FIRST, EMPTY, LEADERLESS),
+                                    "u", List.of(FIRST, SILENT))),
+                    false);
+    private final GroupInfo.Builder group = GroupInfo.newBuilder().setName("g").setState("Stable");
+
+    private static GroupInfo.Partition.Builder partition(String topic, int number) {
+        return GroupInfo.Partition.newBuilder().setTopic(topic).setPartition(number);
+    }
+
+    @Test
+    void sumsATopicOnlyIfEveryPartitionIsKnown() {
+        assertThat(topics.summary("t"))
+                .isEqualTo(new TopicList.Summary("t", 3, 13, 15, 107, true, 1, 0));
+        assertThat(topics.summary("u"))
+                .isEqualTo(new TopicList.Summary("u", 2, -1, -1, 100, true, 1, 0));
+        assertThat(topics.details("u"))
+                .containsExactly(
+                        new TopicList.Partition("a", List.of(new ReplicaView("a", "")), 2, 10, 100),
+                        new TopicList.Partition("", List.of(), -1, -1, 0));
+    }
+
+    @Test
+    void aGroupHasARowForEachPartitionThatItOwnsOrHasCommitted() {
+        group.addMembersBuilder().setId("m2").setClientId("c").setHost("h").setInstanceId("i");
+        group.addMembersBuilder().setId("m1").addAssigned(partition("t", 1));
+        group.addOffsetsBuilder().setPartition(partition("t", 2)).setOffset(1);
+        group.addOffsetsBuilder().setPartition(partition("t", 0)).setOffset(0);
+        group.addOffsetsBuilder().setPartition(partition("u", 0));
+        group.addOffsetsBuilder().setPartition(partition("deleted", 0));
+
+        GroupView view = GroupView.of(group.build(), topics, topic -> !topic.equals("u"));
+
+        assertThat(view.group())
+                .isEqualTo(new GroupView.Summary("g", "Stable", 2, List.of("t"), 3, 12, false));
+        assertThat(view.members())
+                .containsExactly(
+                        new GroupView.Member("m1", "", "", ""),
+                        new GroupView.Member("m2", "c", "h", "i"));
+        assertThat(view.offsets())
+                .containsExactly(
+                        new GroupView.Offset("t", 0, 0, 10, 8, ""),
+                        new GroupView.Offset("t", 1, -1, 0, -1, "m1"),
+                        new GroupView.Offset("t", 2, 1, 5, 4, ""));
+    }
+
+    @Test
+    void theLagOfAGroupIsPartialWhileAPartitionIsUnknown() {
+        group.addOffsetsBuilder().setPartition(partition("u", 0)).setOffset(10);
+        group.addOffsetsBuilder().setPartition(partition("u", 1));
+        group.addOffsetsBuilder().setPartition(partition("u", 2));
+
+        assertThat(GroupView.of(group.build(), topics, _ -> true).group())
+                .isEqualTo(new GroupView.Summary("g", "Stable", 0, List.of("u"), 3, 0, true));
+    }
+
+    @Test
+    void aViewerWithACertificateSeesWhatTheAclPermits(@TempDir Path folder) throws Exception {
+        Authorizer rules =
+                new Authorizer() {
+                    @Override
+                    public boolean permits(Subject subject, String object, Action action) {
+                        return object.equals("logs/t") && action == Action.CONSUME;
+                    }
+
+                    @Override
+                    public long generation() {
+                        return 0;
+                    }
+                };
+        Path file = TestCertificates.make(folder).folder().resolve("root.pem");
+        var root =
+                (X509Certificate)
+                        CertificateFactory.getInstance("X.509")
+                                .generateCertificate(
+                                        new ByteArrayInputStream(Files.readAllBytes(file)));
+        Caller caller = new Caller(Caller.UNKNOWN.address(), Optional.of(root));
+        Viewer viewer =
+                new Viewer(new Request("GET", "/", Map.of(), Map.of(), Bytes.EMPTY, caller), rules);
+
+        assertThat(viewer.mayRead("t:1")).isTrue();
+        assertThat(viewer.mayRead("u")).isFalse();
+    }
+}
