@@ -180,6 +180,32 @@ final class AdminPortContentTest {
         assertThat(get(path).statusCode()).isIn(200, 303);
     }
 
+    @Test
+    void showsItsTopicsGroupsAndFiles() {
+        assertThat(awaitPage("/console/topics", "\"isStale\":false"))
+                .contains("\"name\":\"clicks\",\"partitions\":1", "\"name\":\"orders\"")
+                .doesNotContain("kafka:groups");
+        awaitPage("/console/topics", "\"groupsLackReplica\":false");
+        awaitPage("/console/logs", "\"name\":\"orders\"");
+        awaitPage("/console/groups", "\"topics\":[\"clicks\"]");
+        assertThat(get("/console/state").body())
+                .contains("\"reigns\":[{", "\"segments\":[{", "\"disk\":{");
+        assertThat(get("/metrics").body().lines())
+                .anyMatch(line -> line.matches("proglog_files_newest.*access list.* 1.0"))
+                .anyMatch(line -> line.matches("proglog_files_newest.*users file.*"))
+                .anyMatch(line -> line.matches("proglog_certificate_expiry.*peer certificate.*"));
+    }
+
+    /// A page gives up on a node that is slow, so it may take several requests.
+    private static String awaitPage(String path, String part) {
+        String[] page = {""};
+        Background.until(() -> {
+            page[0] = get(path).body();
+            return page[0].contains(part);
+        });
+        return page[0];
+    }
+
     private static void follow(CommitLog log) {
         try (LogCursor records = log.follow(0)) {
             records.next();

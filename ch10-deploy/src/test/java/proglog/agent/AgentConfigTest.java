@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import proglog.LoggedLines;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.EngineKind;
+import proglog.kafka.KafkaConfig;
 
 /// From settings to a node.
 final class AgentConfigTest {
@@ -81,6 +83,7 @@ final class AgentConfigTest {
                     ELECTION_TIMEOUT | 10ms       | must be 100ms or more
                     ELECTION_TIMEOUT | 1h         | must be at most 60s
                     ADVERTISE_RPC_ADDR | a.example | must be host:port
+                    CATCH_UP_RATE    | 9MiB       | must be 10MiB or more
                     DRAIN_DELAY      | 6s         | must be at most 5s
                     SEGMENT_BYTES    | 1KiB       | must be 64KiB or more
                     """)
@@ -102,6 +105,51 @@ final class AgentConfigTest {
 
             assertThat(logged.lines()).anyMatch(line -> line.contains(warning));
         }
+    }
+
+    @Test
+    void acceptsEachLimitItself() throws IOException {
+        AgentConfig config =
+                config(
+                        Map.of(
+                                Setting.ELECTION_TIMEOUT, "100ms",
+                                Setting.DRAIN_DELAY, "5s",
+                                Setting.SEGMENT_BYTES, "64KiB",
+                                Setting.CATCH_UP_RATE, "10MiB",
+                                Setting.BOOTSTRAP_EXPECT, "99",
+                                Setting.MAX_LOG_COPIES, "999",
+                                Setting.ZONE, "eu-1a"));
+
+        assertThat(config.drainDelay()).hasSeconds(5);
+        assertThat(config.maxLogCopies()).isEqualTo(999);
+        assertThat(config.zone()).isEqualTo("eu-1a");
+    }
+
+    @Test
+    void kafkasClientsGetTheHostOfTheOtherClientsByDefault() throws IOException {
+        KafkaConfig usual = config(Map.of(Setting.KAFKA_PORT, "9092")).kafka().orElseThrow();
+        Map<Setting, String> flags =
+                Map.of(
+                        Setting.KAFKA_PORT, "9092",
+                        Setting.ADVERTISE_KAFKA_ADDR, "k.example:1",
+                        Setting.USERS_FILE, "pom.xml");
+        KafkaConfig chosen = config(flags).kafka().orElseThrow();
+
+        assertThat(usual.advertised()).hasToString("127.0.0.1:9092");
+        assertThat(usual.usersFile()).contains(Path.of("acl/users.scram"));
+        assertThat(chosen.advertised()).hasToString("k.example:1");
+        assertThat(chosen.usersFile()).contains(Path.of("pom.xml"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENGINE, atomix, the engine is jraft", "BIND_ADDR, 192.0.2.7, a loopback address"})
+    void rejectsAKafkaPortThatItCannotServe(Setting setting, String value, String condition) {
+        Map<Setting, String> flags =
+                Map.of(Setting.KAFKA_PORT, "9092", Setting.KAFKA_PLAINTEXT, "true", setting, value);
+
+        assertThatThrownBy(() -> config(flags))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageEndingWith(condition);
     }
 
     private static AgentConfig config(Map<Setting, String> flags) throws IOException {

@@ -3,17 +3,25 @@ package proglog.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A damaged or incomplete backup is rejected.
 final class BackupFileTest {
@@ -101,6 +109,47 @@ final class BackupFileTest {
             assertThatThrownBy(() -> writer.beginFile("../state", 3))
                     .hasMessage("a backup cannot hold a file called '../state'");
         }
+    }
+
+    @Test
+    void countsItsFilesAndBytes() throws IOException {
+        assertThat(new BackupFile(write()).verify()).isEqualTo(new BackupFile.Content(3, 12));
+    }
+
+    @Test
+    void takesOnlyTheDeclaredSizesAndNumberOfFiles() throws IOException {
+        try (BackupWriter writer = BackupWriter.to(new ByteArrayOutputStream())) {
+            writer.beginFile("state", 3);
+            assertThatThrownBy(() -> writer.write(bytes("four"))).hasMessageContaining("longer");
+            assertThatThrownBy(() -> writer.beginFile("next", 1)).hasMessageContaining("too soon");
+            writer.write(bytes("one"));
+
+            assertThatThrownBy(() -> writer.complete(2)).hasMessage("expected 2 files, received 1");
+            assertThat(writer.complete(1)).isEqualTo(new BackupFile.Content(1, 3));
+        }
+    }
+
+    @Test
+    void needsItsDirectoryAndIsNoDirectory() {
+        assertThatThrownBy(() -> BackupWriter.create(folder.resolve("missing/x.backup")))
+                .isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> Backup.verify(folder)).hasMessageContaining("is a directory");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', is empty", "1f8b08, is damaged", "504c424b00, is damaged"})
+    void aRejectedStreamIsClosed(String hex, String reason) {
+        AtomicBoolean isClosed = new AtomicBoolean();
+        InputStream in =
+                new ByteArrayInputStream(HexFormat.of().parseHex(hex)) {
+                    @Override
+                    public void close() {
+                        isClosed.set(true);
+                    }
+                };
+
+        assertThatThrownBy(() -> Backup.verify(BackupSource.of(in))).hasMessageContaining(reason);
+        assertThat(isClosed).isTrue();
     }
 
     private Path write() throws IOException {

@@ -10,6 +10,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -148,6 +149,39 @@ final class CheckedBackupTest {
 
         assertThat(Backup.verify(file)).contains("can be restored");
         assertThat(folder).isDirectoryNotContaining("glob:**.part");
+    }
+
+    @Test
+    void saysWhatItHasWritten() throws IOException {
+        long bytes = sent.values().stream().mapToLong(content -> content.length).sum();
+        String content = "%s files, %s bytes".formatted(sent.size(), bytes);
+        Path compressed = folder.resolve("x.gz");
+
+        assertThat(Backup.write(channel, new ByteArrayOutputStream()))
+                .isEqualTo("wrote the backup: " + content);
+        assertThat(Backup.write(channel, compressed))
+                .endsWith(content + ", compressed to " + Files.size(compressed));
+        assertThat(folder.toFile().list()).containsExactly("x.gz");
+    }
+
+    @Test
+    void checksTheSnapshotOfEachNamedLog() throws IOException {
+        BackupContents contents = new BackupContents();
+
+        read(contents, "");
+        read(contents, "log.0000000000000001.");
+        assertThat(contents.finish()).isEqualTo("the records [0, 1050) and 1 named log");
+        read(contents, "log.0000000000000002.");
+        assertThat(contents.finish()).endsWith("and 2 named logs");
+        assertThatThrownBy(() -> read(contents, "log.0000000000000001."))
+                .hasMessageEndingWith("expected one snapshot of a log, found two");
+    }
+
+    private void read(BackupContents contents, String prefix) throws IOException {
+        for (Map.Entry<String, byte[]> one : sent.entrySet()) {
+            byte[] bytes = one.getValue();
+            contents.read(prefix + one.getKey(), bytes.length, new ByteArrayInputStream(bytes));
+        }
     }
 
     private final class OldNode extends AgentGrpc.AgentImplBase {

@@ -189,7 +189,7 @@ final class ConfigurationTest {
 
         assertThatThrownBy(this::read)
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("%s line ", file)
+                .hasMessageContaining("%s line 3 ", file)
                 .hasMessageContaining("is not YAML");
     }
 
@@ -222,6 +222,18 @@ final class ConfigurationTest {
         environment.put("PROGLOG_CLUSTER_DIR", "clusters/one"); // ./proglog up
 
         assertThat(read().text(Setting.RPC_PORT)).isEqualTo("8400");
+    }
+
+    @Test
+    void suggestsNoSettingForAnUnrelatedName() {
+        assertThatThrownBy(() -> inFile("log.dirs: x"))
+                .hasMessageEndingWith("proglog serve --help lists the settings");
+    }
+
+    @Test
+    void rejectsAMisspelledVariableWithoutAFileToo() {
+        assertThatThrownBy(() -> Configuration.withoutFile(flags, Map.of("PROGLOG_RPC_PORD", "1")))
+                .hasMessageEndingWith("did you mean 'PROGLOG_RPC_PORT'?");
     }
 
     private Configuration inFile(String line) throws IOException {

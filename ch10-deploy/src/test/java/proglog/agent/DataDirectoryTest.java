@@ -53,4 +53,30 @@ final class DataDirectoryTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("the data directory %s cannot be written to: ", data);
     }
+
+    @Test
+    void aFailedFillingLeavesOnlyWhatTheFileSystemOwns() throws IOException {
+        Path found = Files.createDirectory(folder.resolve("lost+found"));
+        DataDirectory.Filling failing =
+                () -> {
+                    Files.createFile(Files.createDirectory(folder.resolve("log")).resolve("a"));
+                    throw new IOException("cut");
+                };
+
+        assertThatThrownBy(() -> new DataDirectory(folder).clearIfFails(failing)).hasMessage("cut");
+        assertThat(folder.toFile().listFiles()).containsExactly(found.toFile());
+    }
+
+    @Test
+    void aFailureToClearDoesNotHideTheFirstFailure() {
+        DataDirectory missing = new DataDirectory(folder.resolve("missing"));
+        DataDirectory.Filling failing =
+                () -> {
+                    throw new IOException("cut");
+                };
+
+        assertThatThrownBy(() -> missing.clearIfFails(failing))
+                .hasMessage("cut")
+                .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
+    }
 }

@@ -91,4 +91,10 @@ final class ProbePortTest {
                                 .getOffsets(GetOffsetsRequest.getDefaultInstance()))
                 .hasMessageContaining("UNIMPLEMENTED");
     }
+
+    @Test
+    void doesNotStartOnAPortThatIsTaken() {
+        assertThatThrownBy(() -> ProbePort.start(port.orElseThrow().address(), health))
+                .isInstanceOf(IOException.class);
+    }
 }

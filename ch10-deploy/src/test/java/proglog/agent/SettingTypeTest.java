@@ -51,6 +51,9 @@ final class SettingTypeTest {
         "PORT, 0",
         "PORT, 65536",
         "PORT, x",
+        "COUNT, 0",
+        "LIMIT, 1000",
+        "ZONE, a b",
         "ANY_PORT, -1",
         "ANY_PORT, 65536",
         "BYTES, -1",
@@ -106,5 +109,10 @@ final class SettingTypeTest {
         assertThat(SettingType.time("1h30m")).hasMinutes(90);
         assertThat(SettingType.time("0")).isZero();
         assertThat(SettingType.ratio("10%")).isEqualTo(0.1);
+    }
+
+    @Test
+    void aListHasNoEmptyItems() {
+        assertThat(SettingType.list(" a, ,b,")).containsExactly("a", "b");
     }
 }

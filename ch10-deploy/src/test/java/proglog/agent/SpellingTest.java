@@ -56,4 +56,32 @@ final class SpellingTest {
         assertThat(Spelling.nearest("RAFTPORT", known)).isEqualTo("raft-port");
         assertThat(Spelling.nearest("datadir", known)).isEqualTo("data-dir");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ls, ls, ls",
+        "ls, lsx,",
+        "lsx, ls,",
+        "'-', '_',",
+        "lis, listing, listing",
+        "lsx, lst, lst",
+        "abcdeXX, abcdefg,",
+        "abcdefXX, abcdefgh, abcdefgh",
+        "abcdeXXX, abcdefgh,",
+        "form, fork format from, from",
+        "form, fork format, format",
+        "form, formats format, format"
+    })
+    void prefersSwappedLettersThenABeginningThenFewChanges(
+            String typed, String known, String meant) {
+        assertThat(Spelling.suggestion(typed, List.of(known.split(" "))))
+                .isEqualTo(Optional.ofNullable(meant));
+    }
+
+    @Test
+    void findsTheNearestOfSeveralNearWords() {
+        assertThat(Spelling.within(1, "RAFT_PORT", List.of("RAFT_PORTS", "RAFT_PORT")))
+                .contains("RAFT_PORT");
+        assertThat(Setting.nearestKey("rpc-prot")).isEqualTo("rpc-port");
+    }
 }
