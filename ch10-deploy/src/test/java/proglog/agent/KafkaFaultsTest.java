@@ -112,6 +112,8 @@ final class KafkaFaultsTest {
                         MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value));
                 assertThat(largest.sizeInBytes()).isEqualTo(16 << 20);
                 try (RawKafka raw = kafka.raw(leader, Optional.of("root"))) {
+                    // Another node may have described the log, from newer reports.
+                    Background.until(() -> raw.inSync("orders") == 3);
                     raw.produce("orders", largest);
                     assertThat(raw.produced()).isEqualTo("0");
                     assertThat(raw.fetch("orders", 0, 1, 12))

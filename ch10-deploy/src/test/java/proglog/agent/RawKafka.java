@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
@@ -96,6 +99,20 @@ final class RawKafka implements AutoCloseable {
                         call(new InitProducerIdRequestData().setTransactionalId(null), 4))
                 .data()
                 .producerId();
+    }
+
+    /// The size of the ISR of the first partition of `topic`, as this node sees it.
+    int inSync(String topic) {
+        try {
+            var request = new MetadataRequest.Builder(List.of(topic), false).build((short) 12);
+            return ((MetadataResponse) call(request.data(), 12))
+                    .data().topics().find(topic).partitions().stream()
+                            .mapToInt(partition -> partition.isrNodes().size())
+                            .findFirst()
+                            .orElse(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Sends `batch` to the first partition of `topic`.

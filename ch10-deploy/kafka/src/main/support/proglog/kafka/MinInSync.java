@@ -1,12 +1,14 @@
 package proglog.kafka;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.Deadline;
 import proglog.named.Partition;
 import proglog.named.Topics;
+import proglog.named.Topics.Broker;
 import proglog.named.v1.LogState;
 
 /// A `min.insync.replicas` that asks for all three replicas of `log`. Raft commits with two, so a
@@ -19,6 +21,11 @@ record MinInSync(Topics topics, LogState log, Partition partition) {
 
     // The nodes need a moment to report the replicas of a new log.
     private static final Duration FIRST_REPORTS = Duration.ofSeconds(5);
+
+    // The replica of a new log is in the ISR while the log is empty, but drops out with the first
+    // batch if it has not been in sync yet. So a replica that is up gets this time to copy a batch,
+    // like a replica that is in sync.
+    private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     /// Whether a majority is not enough. As in Kafka, the setting counts as at most the number of
     /// replicas.
@@ -50,6 +57,7 @@ record MinInSync(Topics topics, LogState log, Partition partition) {
     // Raft announces only what a majority has, so this polls.
     private long await(long offset, Deadline deadline) {
         IntSupplier replicas = partition.replicasWith(offset);
+        Deadline lag = Deadline.after(MAX_LAG);
         for (Duration pause = POLL_PERIOD; ; pause = longer(pause)) {
             if (replicas.getAsInt() >= REPLICAS) {
                 return offset;
@@ -57,12 +65,20 @@ record MinInSync(Topics topics, LogState log, Partition partition) {
             if (!partition.leads()) {
                 throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
             }
-            require(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+            if (lag.hasPassed() || !areAllUp()) {
+                require(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+            }
             if (!deadline.pause(pause)) {
                 throw Errors.REQUEST_TIMED_OUT.exception(
                         "the batch is committed, but not yet on min.insync.replicas replicas");
             }
         }
+    }
+
+    private boolean areAllUp() {
+        List<String> up =
+                topics.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
+        return log.getCopiesList().stream().allMatch(copy -> up.contains(copy.getNode()));
     }
 
     private static Duration longer(Duration pause) {
