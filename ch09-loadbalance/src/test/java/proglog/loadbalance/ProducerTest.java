@@ -211,8 +211,15 @@ final class ProducerTest {
         ProducerConfig brief = SMALL.withTimeouts(Duration.ofMillis(300), Duration.ofSeconds(10));
         try (Producer producer = start(brief)) {
             // On a busy machine a send may expire before the connection is ready.
-            Background.until(() ->
-                    failure(producer.send(Bytes.utf8("a"))) instanceof OutcomeUnknownException);
+            Background.until(() -> {
+                Throwable failure = failure(producer.send(Bytes.utf8("a")));
+                if (failure instanceof OutcomeUnknownException) {
+                    return true;
+                }
+                assertThat(failure).isInstanceOf(LogUnavailableException.class);
+                assertThat(log.appends()).as("what the server has received").isEmpty();
+                return false;
+            });
             log.release();
         }
     }

@@ -26,6 +26,10 @@ import proglog.grpc.StagedLog;
 /// The appends of a busy client share one stream.
 final class SharedProducerTest {
 
+    // The tests count the batches that arrive, so a slow response must not cause a retry.
+    private static final ProducerConfig PATIENT =
+            ProducerConfig.defaults().withTimeouts(Duration.ofMinutes(1), Duration.ofMinutes(1));
+
     private final StagedLog log = new StagedLog(new InMemoryLog());
     private final ServedLog served = new ServedLog(log, () -> false);
     private final RemoteLog remote = new RemoteLog(served.channel());
@@ -36,7 +40,7 @@ final class SharedProducerTest {
                     () ->
                             Producer.start(
                                     served.channel(),
-                                    ProducerConfig.defaults().withBufferBytes(10_000),
+                                    PATIENT.withBufferBytes(10_000),
                                     new SplittableRandom(1),
                                     new SeenOffsets(),
                                     new ClientListener() {}),
@@ -154,7 +158,7 @@ final class SharedProducerTest {
         Producer only =
                 Producer.start(
                         served.channel(),
-                        ProducerConfig.defaults(),
+                        PATIENT,
                         new SplittableRandom(1),
                         new SeenOffsets(),
                         SendResults.NO_LISTENER);
@@ -173,7 +177,9 @@ final class SharedProducerTest {
 
         assertThat(only.isClosed()).isTrue();
         assertThat(busy.append(Bytes.utf8("alone again"))).isEqualTo(2);
-        assertThat(log.appends().getLast().sequence()).isEqualTo(new ProducerSequence(7, 65));
+        assertThat(List.copyOf(log.appends()))
+                .contains(
+                        new Batch(List.of(Bytes.utf8("alone again")), new ProducerSequence(7, 65)));
     }
 
     private static Bytes kilobytes(int count) {
