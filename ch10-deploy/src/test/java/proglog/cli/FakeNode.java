@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,8 +31,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import proglog.Background;
 import proglog.InMemoryLog;
 import proglog.SettableClock;
 import proglog.cluster.v1.GetPositionRequest;
@@ -97,6 +100,7 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     private final Map<String, LogInfo> logs = new ConcurrentSkipListMap<>();
     private final Map<String, InMemoryLog> records = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Long>> positions = new ConcurrentHashMap<>();
+    private final Set<Long> creations = new HashSet<>(); // their request ids; guarded by this
     private final LogServer server;
     private final TestCli cli;
 
@@ -148,9 +152,17 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
         return cli;
     }
 
+    /// A client retries a call that takes two seconds. If the retry meets one of the [#failures],
+    /// the command reports a doubt instead of that failure, and so it is run again.
     TestCli.Result run(String command, String... lines) {
         byte[] input = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
-        return cli.run(new ByteArrayInputStream(input), command.split(" "));
+        AtomicReference<TestCli.Result> last = new AtomicReference<>();
+        Background.until(() -> {
+            TestCli.Result result = cli.run(new ByteArrayInputStream(input), command.split(" "));
+            last.set(result);
+            return !result.printed().contains("and the retry failed: as scripted");
+        });
+        return Objects.requireNonNull(last.get());
     }
 
     /// The rows that a command prints, which must end with this exit code.
@@ -198,18 +210,22 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
 
     @Override
     public void createLog(CreateLogRequest request, StreamObserver<LogInfo> call) {
-        String name = LOG.get();
+        create(LOG.get(), request);
+        respond(call, info().toBuilder().setKnowsSettings(true).build());
+    }
+
+    // As on a real node, the retry of a slow creation succeeds.
+    private synchronized void create(String name, CreateLogRequest request) {
+        if (creations.contains(request.getRequestId())) {
+            return;
+        }
         if (logs.containsKey(name)) {
             throw Status.ALREADY_EXISTS.withDescription("it exists").asRuntimeException();
         }
-        changes.add(
-                "create %s %s %s"
-                        .formatted(
-                                name,
-                                request.getPartitions(),
-                                new TreeMap<>(request.getSettingsMap())));
+        creations.add(request.getRequestId());
+        var settings = new TreeMap<>(request.getSettingsMap());
+        changes.add("create %s %s %s".formatted(name, request.getPartitions(), settings));
         add(name).change(name, log -> log.addCopies(CopyInfo.newBuilder().setNode("a")));
-        respond(call, info().toBuilder().setKnowsSettings(true).build());
     }
 
     @Override

@@ -69,13 +69,13 @@ final class TestCli implements AutoCloseable {
         return directory;
     }
 
-    /// The client port of the first node.
     CommandContext context() {
         return new CommandContext(
                 environment,
                 new Terminal(InputStream.nullInputStream(), OutputStream.nullOutputStream()));
     }
 
+    /// The client port of the first node.
     int port() {
         return port;
     }
