@@ -93,8 +93,9 @@ final class RecordSearchTest {
     @Test
     void aPageEndsAtEightMebibytes() {
         RecordSearch large = new RecordSearch(new ScriptedLog().fill(3, 4 << 20), ShownRecord::of);
+        RecordQuery all = query(Map.of("from", "0", "count", "3"));
 
-        assertThat(large.find(query(Map.of("from", "0", "count", "3"))).end()).isLessThan(3);
+        assertThat(Searches.complete(() -> large.find(all)).end()).isEqualTo(2);
     }
 
     @Test
