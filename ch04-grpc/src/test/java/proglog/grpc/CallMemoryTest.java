@@ -47,11 +47,19 @@ final class CallMemoryTest {
         return reservation;
     }
 
+    // The server rejects a request on another thread, and handles one that is complete before that.
+    // So a request of `bytes` never arrives completely on this channel.
+    private ManagedChannel unfinished(LogServer target, int bytes) {
+        Relay relay = loopback.relay(target);
+        relay.passOnly(3L * bytes / 4);
+        return loopback.channel(relay.address());
+    }
+
     @Test
     void rejectsALargeRequestWhileMemoryIsShortAndTakesItLater() {
         Bytes value = Bytes.wrap(new byte[MIB]);
         try (var _ = otherRequests()) {
-            assertThatThrownBy(() -> remote.append(value))
+            assertThatThrownBy(() -> new RemoteLog(unfinished(server, MIB)).append(value))
                     .isInstanceOf(LogUnavailableException.class)
                     .hasMessageContaining("try again");
             assertThat(remote.append(Bytes.utf8("a small one"))).isZero();
@@ -62,9 +70,9 @@ final class CallMemoryTest {
 
     @Test
     void rejectsWithResourceExhausted() {
+        var client = LogGrpc.newBlockingStub(unfinished(server, 2 * MIB));
         try (var _ = otherRequests()) {
-            assertThatThrownBy(
-                            () -> LogGrpc.newBlockingStub(channel).produce(Requests.zeros(2 * MIB)))
+            assertThatThrownBy(() -> client.produce(Requests.zeros(2 * MIB)))
                     .satisfies(failure ->
                             assertThat(Status.fromThrowable(failure).getCode())
                                     .isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
@@ -73,10 +81,29 @@ final class CallMemoryTest {
     }
 
     @Test
+    void limitsOnlyTheNamedService() {
+        try (var _ = otherRequests()) {
+            var named = ClientStream.produce(unfinished(limiting("log.v1.Log"), 2 * MIB));
+            named.send(Requests.zeros(2 * MIB));
+            assertThat(named.code()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+
+            var other = LogGrpc.newBlockingStub(loopback.channel(limiting("log.v1.Lo")));
+            assertThat(other.produce(Requests.zeros(2 * MIB)).getCount()).isEqualTo(1);
+        }
+    }
+
+    private LogServer limiting(String service) {
+        var builder = LogServer.builder().memory(memory).limitMemoryOf(service);
+        return loopback.start(builder.serve(new LogService(log)));
+    }
+
+    @Test
     void rejectsALargeAnswerWhileMemoryIsShort() {
         log.append(Bytes.wrap(new byte[MIB]));
         try (var _ = otherRequests()) {
-            assertThatThrownBy(() -> remote.read(0)).isInstanceOf(LogUnavailableException.class);
+            assertThatThrownBy(() -> remote.read(0))
+                    .isInstanceOf(LogUnavailableException.class)
+                    .hasMessageContaining("try again");
         }
 
         assertThat(remote.read(0).value().length()).isEqualTo(MIB);
@@ -85,8 +112,9 @@ final class CallMemoryTest {
     @Test
     void answersTheEarlierRequestsOfAStreamBeforeItRejectsOne() {
         try (var _ = otherRequests()) {
-            var stream = ClientStream.produce(channel);
+            var stream = ClientStream.produce(unfinished(server, 2 * MIB));
             stream.send(Requests.record("a"));
+            Background.until(() -> log.offsets().next() == 1);
             stream.send(Requests.zeros(2 * MIB));
 
             assertThat(Requests.offsets(stream.answers(1))).containsExactly(0L);
@@ -141,6 +169,7 @@ final class CallMemoryTest {
             stream.send(Requests.zeros(MIB / 2));
             stream.answers(i + 1);
         }
+        Background.until(() -> memory.reserved() == 0);
         stream.halfClose();
 
         assertThat(stream.code()).isEqualTo(Status.Code.OK);

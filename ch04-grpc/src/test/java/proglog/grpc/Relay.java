@@ -1,6 +1,7 @@
 package proglog.grpc;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,6 +16,7 @@ final class Relay implements AutoCloseable {
     private final ServerSocket listener;
     private final InetSocketAddress server;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private volatile long mostSent = Long.MAX_VALUE; // written by the test
 
     private Relay(ServerSocket listener, InetSocketAddress server) {
         this.listener = listener;
@@ -36,6 +38,11 @@ final class Relay implements AutoCloseable {
     /// Where clients connect.
     InetSocketAddress address() {
         return (InetSocketAddress) listener.getLocalSocketAddress();
+    }
+
+    /// Of each new connection, only the client's first `bytes` reach the server.
+    void passOnly(long bytes) {
+        mostSent = bytes;
     }
 
     /// Resets all connections, at both ends.
@@ -60,18 +67,27 @@ final class Relay implements AutoCloseable {
                 Socket onward = new Socket(server.getAddress(), server.getPort());
                 sockets.add(client);
                 sockets.add(onward);
-                Thread.ofVirtual().name("relay").start(() -> forward(client, onward));
-                Thread.ofVirtual().name("relay").start(() -> forward(onward, client));
+                Thread.ofVirtual().name("relay").start(() -> forward(client, onward, mostSent));
+                Thread.ofVirtual()
+                        .name("relay")
+                        .start(() -> forward(onward, client, Long.MAX_VALUE));
             }
         } catch (IOException _) {
             // closed
         }
     }
 
-    private static void forward(Socket from, Socket to) {
+    private static void forward(Socket from, Socket to, long most) {
         try (from;
                 to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            InputStream in = from.getInputStream();
+            byte[] part = new byte[16 * 1024];
+            long left = most;
+            for (int count = in.read(part); count >= 0; count = in.read(part)) {
+                int passed = (int) Math.min(count, left);
+                to.getOutputStream().write(part, 0, passed);
+                left -= passed;
+            }
         } catch (IOException _) {
             // one end has closed, so the other is closed too
         }
