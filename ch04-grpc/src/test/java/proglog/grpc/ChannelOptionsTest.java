@@ -2,6 +2,7 @@ package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import proglog.InMemoryLog;
+import proglog.v1.LogGrpc;
 
 /// The options that every command of the client has.
 final class ChannelOptionsTest {
@@ -45,6 +47,20 @@ final class ChannelOptionsTest {
         assertThat(offsets("--header", "traceparent: 00-a-b-01")).isZero();
 
         assertThat(received).containsExactly("00-a-b-01");
+    }
+
+    @Test
+    void connectAProgramThroughTheResolverForUnusualNames() {
+        String target = "proglog-host:///127.0.0.1:" + server.address().getPort();
+
+        try (LogConnection connection =
+                ChannelOptions.connect(
+                        target, InsecureChannelCredentials.create(), List.of("traceparent: a"))) {
+            var client = LogGrpc.newBlockingStub(connection.channel());
+            assertThat(client.produce(Requests.record("a")).getCount()).isEqualTo(1);
+        }
+
+        assertThat(received).containsExactly("a");
     }
 
     @ParameterizedTest

@@ -3,16 +3,21 @@ package proglog.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerStreamTracer;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.InMemoryLog;
+import proglog.v1.LogGrpc;
 
 /// What a server's builder configures.
 final class LogServerTest {
@@ -52,12 +57,43 @@ final class LogServerTest {
     }
 
     @Test
+    void servesMethodsThatAreLookedUpForEachCall() {
+        var produce = new LogService(log).bindService().getMethod("log.v1.Log/Produce");
+        HandlerRegistry others =
+                new HandlerRegistry() {
+                    @Override
+                    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                            String name, @Nullable String authority) {
+                        return name.endsWith("/Produce") ? produce : null;
+                    }
+                };
+        LogServer server = loopback.start(LogServer.builder().serveAlso(others));
+        var client = LogGrpc.newBlockingStub(loopback.channel(server));
+
+        assertThat(client.produce(Requests.record("a")).getCount()).isEqualTo(1);
+        assertThatThrownBy(() -> client.consume(Requests.from(0)))
+                .hasMessageStartingWith("UNIMPLEMENTED");
+    }
+
+    @Test
+    void listensWithTheGivenChannelAndStopsItsThreadsWhenItIsClosed() {
+        NioServerSocketChannel port = new NioServerSocketChannel();
+        LogServer server = loopback.start(LogServer.builder().listenWith(() -> port));
+        assertThat(port.localAddress()).isEqualTo(server.address());
+
+        server.close();
+
+        assertThat(port.eventLoop().isShuttingDown()).isTrue();
+    }
+
+    @Test
     void namesTheAddressItCannotBind() {
         LogServer first = loopback.serve(log);
+        NioServerSocketChannel port = new NioServerSocketChannel();
 
-        assertThatThrownBy(
-                        () -> LogServer.builder().serve(new LogService(log)).start(first.address()))
+        assertThatThrownBy(() -> LogServer.builder().listenWith(() -> port).start(first.address()))
                 .isInstanceOf(IOException.class)
                 .hasMessage("cannot listen on 127.0.0.1:%s", first.address().getPort());
+        assertThat(port.eventLoop().isShuttingDown()).isTrue();
     }
 }

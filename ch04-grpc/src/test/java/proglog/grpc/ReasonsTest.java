@@ -27,6 +27,20 @@ final class ReasonsTest {
     }
 
     @Test
+    void nameAServerWithoutTls() {
+        Status status = Status.UNAVAILABLE.withCause(new IOException("not an SSL/TLS record: 00"));
+
+        assertThat(Reasons.of(status)).isEqualTo("the server does not speak TLS on this port");
+    }
+
+    @Test
+    void preferADescriptionToACauseThatHasNoMessage() {
+        Status status = Status.CANCELLED.withDescription("stopped").withCause(new IOException());
+
+        assertThat(Reasons.of(status)).isEqualTo("stopped");
+    }
+
+    @Test
     void areTheCodeWithoutADescription() {
         assertThat(Reasons.of(Status.UNKNOWN)).isEqualTo("UNKNOWN");
     }

@@ -18,6 +18,12 @@ final class RejectedExceptionTest {
     }
 
     @Test
+    void aLocalCallerFindsTheReason() {
+        assertThat(RejectedException.reasonOf(new RejectedException("TOO_LATE", "it is too late")))
+                .contains("TOO_LATE");
+    }
+
+    @Test
     void anotherInvalidArgumentHasNoReason() {
         var received =
                 (IllegalArgumentException)
