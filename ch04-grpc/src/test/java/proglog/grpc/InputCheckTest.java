@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import proglog.Bytes;
@@ -46,6 +47,7 @@ final class InputCheckTest {
                 arguments("o\0n\0e\0\n\0", "", "UTF-16"),
                 arguments("\211PNG\r\n\032\n\0\0", "", "--whole"),
                 arguments("\357\273\277a\n", "", "byte-order mark"),
+                arguments("\357\273\277a\r\n", "", "for its CRLF"),
                 arguments("a\r\nb\r\n", "", "-D '\\r\\n'"),
                 arguments("a\rb\rc\r", "", "CR alone"),
                 arguments("{\n  \"a\": 1\n}\n", "", "spans several lines"),
@@ -86,6 +88,18 @@ final class InputCheckTest {
                 arguments("a\nb;", "-D;"),
                 arguments(GZIP, "--whole"),
                 arguments(CONSUMED + "\"text\":\"a\"}\r\n", "-J"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, 0", "100, 1"})
+    void warnsOfMissingKeysBeforeALongInputEnds(int lines, int early) throws Exception {
+        options.expectKeys(Bytes.utf8(":"));
+        options.warnTo(warnings::add);
+        byte[] input = "no key\n".repeat(lines).getBytes(StandardCharsets.US_ASCII);
+
+        options.sendLines(new ByteArrayInputStream(input), _ -> false);
+
+        assertThat(warnings).hasSize(early);
     }
 
     @Test

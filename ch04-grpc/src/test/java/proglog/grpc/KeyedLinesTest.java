@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import proglog.Bytes;
@@ -99,6 +100,21 @@ final class KeyedLinesTest {
                 .containsExactly("\0\0\0\1,\0\377\r", "k,h\0i\0,\0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'1,\r\n', '1,'", "'1,a\n\n\uFEFF\n', '1,a||'", "',\0a\0', ',\0a\0'"})
+    void takesEmptyKeysValuesAndLines(String input, String lines) throws Exception {
+        send(input.getBytes(UTF_8));
+
+        assertThat(sent).map(Bytes::toUtf8).containsExactly(lines.split("\\|", -1));
+    }
+
+    @Test
+    void reportsNoUtf16AfterTheSenderHasStopped() throws InterruptedException {
+        List<Bytes> lines = List.of(Bytes.utf8("1,a"), Bytes.wrap("k,v".getBytes(UTF_16LE)));
+
+        assertThat(new KeyedLines(Bytes.utf8(","), true, _ -> false).send(lines)).isFalse();
+    }
+
     @Test
     void plainValuesStayBytes() throws Exception {
         new ProduceOptions()
@@ -107,10 +123,11 @@ final class KeyedLinesTest {
         assertThat(sent).first().isEqualTo(Bytes.utf8("\uFEFF4711,Grüße 🙂\r"));
     }
 
-    @Test
-    void refusesLinesThatEndInACarriageReturnAlone() {
+    @ParameterizedTest
+    @ValueSource(strings = {"1,a\r2,b\r", "\r1,a"})
+    void refusesLinesThatEndInACarriageReturnAlone(String input) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> send("1,a\r2,b\r".getBytes(UTF_8)))
+                .isThrownBy(() -> send(input.getBytes(UTF_8)))
                 .withMessageContaining("-D '\\r'");
         assertThat(sent).isEmpty();
     }

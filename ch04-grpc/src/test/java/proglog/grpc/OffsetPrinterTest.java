@@ -2,10 +2,12 @@ package proglog.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import proglog.OffsetRange;
@@ -29,6 +31,7 @@ final class OffsetPrinterTest {
     @Test
     void printsOnlyTheRangeOfManyOffsets() throws IOException {
         assertThat(printed(Format.brief, LongStream.range(0, 2))).containsExactly("0", "1");
+        assertThat(printed(Format.brief, LongStream.range(0, 100))).hasSize(100);
         assertThat(printed(Format.brief, LongStream.range(0, 5000)))
                 .hasSize(101)
                 .startsWith("0", "1")
@@ -55,6 +58,18 @@ final class OffsetPrinterTest {
         List<String> printed = lines();
         out.reset();
         return printed;
+    }
+
+    @Test
+    void keepsARangeForEachPartition() throws IOException {
+        OffsetPrinter printer = new OffsetPrinter(Format.ranges, new BufferedOutputStream(out));
+
+        printer.print(OptionalInt.of(2), new OffsetRange(0, 1));
+        printer.print(OptionalInt.of(1), new OffsetRange(1, 5));
+        printer.print(OptionalInt.of(2), new OffsetRange(1, 3));
+        printer.end();
+
+        assertThat(lines()).containsExactly("1 [1, 5)", "2 [0, 3)");
     }
 
     @Test

@@ -29,6 +29,7 @@ final class ProgressBarTest {
     @Test
     void showsThePercentage() {
         long mib = 1 << 20;
+        long start = System.nanoTime();
         ProgressBar bar = bar(true, 1024 * mib);
         bar.add(1_000, 512 * mib);
 
@@ -42,6 +43,10 @@ final class ProgressBarTest {
                 .contains(
                         String.format(
                                 Locale.ROOT, " 50%% [%s] %,d records, 512 MiB in ", half, 1_000));
+        double taken = (System.nanoTime() - start) / 1e9;
+        String[] timeAndRate = printed().split(" in | s, | MiB/s");
+        assertThat(Double.parseDouble(timeAndRate[1])).isBetween(0.2, taken + 0.1);
+        assertThat(Double.parseDouble(timeAndRate[2])).isBetween(512 / taken - 1, 512 / 0.2);
         bar.add(1, 1024 * mib);
         bar.end();
         assertThat(printed())

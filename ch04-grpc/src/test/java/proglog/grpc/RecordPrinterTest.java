@@ -7,6 +7,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +51,7 @@ final class RecordPrinterTest {
     @ParameterizedTest
     @CsvSource({
         "'a \"b\" \\ ä\n\0','\"text\":\"a \\\"b\\\" \\\\ ä\\n\\u0000\"'",
+        "'\033[0m','\"text\":\"\\u001b[0m\"'",
         "'','\"text\":\"\"'"
     })
     void printsTextAsText(String value, String json) throws IOException {
@@ -88,6 +92,34 @@ final class RecordPrinterTest {
         assertThatThrownBy(() -> RecordTemplate.parse(template))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("'" + template + "' has an unknown ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"json, aw==, value, dg==", "readable, k, text, v"})
+    void printsThePartitionAndTheKeyOfATopicsRecord(
+            ConsumeOptions.Format format, String key, String field, String value)
+            throws IOException {
+        RecordPrinter printer = new RecordPrinter(format, out);
+
+        printer.print(
+                new ShownRecord(record("v"), Optional.of(Bytes.utf8("k")), List.of()),
+                OptionalInt.of(3));
+        printer.flush();
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .startsWith("{\"partition\":3,\"offset\":7,")
+                .endsWith(",\"key\":\"" + key + "\",\"" + field + "\":\"" + value + "\"}\n");
+    }
+
+    @Test
+    void printsThePartitionInATemplateOnlyForATopic() throws IOException {
+        RecordPrinter printer = new RecordPrinter(RecordTemplate.parse("%p"), out);
+
+        printer.print(ShownRecord.of(record("v")), OptionalInt.of(3));
+        printer.flush();
+
+        assertThat(out).hasToString("3");
+        assertThatThrownBy(() -> printer.print(record("v"))).hasMessageContaining("needs --topic");
     }
 
     @Test
