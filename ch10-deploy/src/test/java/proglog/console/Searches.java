@@ -1,7 +1,10 @@
 package proglog.console;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import proglog.Background;
 import proglog.Deadline;
 
 /// A [RecordSearch] stops after a second and returns what it has found so far.
@@ -11,16 +14,16 @@ final class Searches {
 
     /// Repeats a search that a busy machine may have cut short.
     static <T> T complete(Callable<T> search) {
-        try {
-            while (true) {
-                Deadline limit = Deadline.after(Duration.ofSeconds(1));
-                T found = search.call();
-                if (!limit.hasPassed()) {
-                    return found;
-                }
+        List<T> results = new ArrayList<>();
+        Background.until(() -> {
+            Deadline limit = Deadline.after(Duration.ofSeconds(1));
+            try {
+                results.add(search.call());
+            } catch (Exception failure) {
+                throw new AssertionError(failure);
             }
-        } catch (Exception failure) {
-            throw new AssertionError(failure);
-        }
+            return !limit.hasPassed();
+        });
+        return results.getLast();
     }
 }
