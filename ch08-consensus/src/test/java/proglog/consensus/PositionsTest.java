@@ -231,11 +231,10 @@ final class PositionsTest {
         assertThat(positions.applied()).containsOnlyKeys("reports");
 
         try (var other =
-                Background.start(
-                        () -> {
-                            positions.save("mails", 3, soon());
-                            return positions.applied();
-                        })) {
+                Background.start(() -> {
+                    positions.save("mails", 3, soon());
+                    return positions.applied();
+                })) {
             assertThat(other.result()).containsOnlyKeys("reports", "mails");
         }
     }

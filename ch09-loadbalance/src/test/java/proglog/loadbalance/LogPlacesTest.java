@@ -58,8 +58,7 @@ final class LogPlacesTest {
 
         assertThat(channel.untaken()).isEqualTo(2);
         var first = channel.take().call();
-        assertThat(first.headers.toString())
-                .contains("proglog-log=orders", "proglog-log-of-id=ff");
+        assertThat(first.headers.toString()).contains("proglog-log=orders", "proglog-log-of-id=ff");
         assertThat(first.options.getOption(LogPlaces.PREFERRED)).containsExactly("a", "b", "c");
         assertThat(channel.take().call().options.getOption(LogPlaces.PREFERRED))
                 .containsExactly("c", "a", "b");

@@ -24,8 +24,8 @@ final class ScriptedChannel extends ManagedChannel {
     /// A message that the thread `sender` has sent.
     record Request(Object message, Thread sender, Exchange<?, ?> call) {}
 
-    /// The next requests get these `responses` at once, one each: a message or a status. After
-    /// them a unary call is rejected, and a stream is silent.
+    /// The next requests get these `responses` at once, one each: a message or a status. After them
+    /// a unary call is rejected, and a stream is silent.
     void willRespond(Object... responses) {
         script.addAll(List.of(responses));
     }

@@ -16,7 +16,8 @@ final class BackupStreamsTest {
 
     @Test
     void chunksAreReadAsOneStream() throws IOException {
-        Iterator<byte[]> chunks = List.of(new byte[] {-1}, new byte[0], new byte[] {1, 2}).iterator();
+        Iterator<byte[]> chunks =
+                List.of(new byte[] {-1}, new byte[0], new byte[] {1, 2}).iterator();
         try (InputStream in = new ChunkStream(() -> ByteBuffer.wrap(chunks.next()))) {
             assertThat(in.read()).isEqualTo(255);
             assertThat(in.readNBytes(2)).containsExactly(1, 2);

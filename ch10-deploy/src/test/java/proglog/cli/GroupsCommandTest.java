@@ -57,7 +57,9 @@ final class GroupsCommandTest {
     void listsEachGroupWithItsLag(String command) {
         assertThat(node.rows(0, command))
                 .containsExactly(
-                        "group|state|members|lag|topics", "busy|Stable|1|2|t", "idle|Empty|0|2|t,u");
+                        "group|state|members|lag|topics",
+                        "busy|Stable|1|2|t",
+                        "idle|Empty|0|2|t,u");
     }
 
     @Test

@@ -92,7 +92,9 @@ final class NodeMetricsTest {
                         """);
         NamedLogStatus status = new NamedLogStatus(Map.of("node-0", metrics));
 
-        assertThat(Rows.of(status.table()::print)).hasSize(2).endsWith("orders|node-0|3|[4, 9)|-|-");
+        assertThat(Rows.of(status.table()::print))
+                .hasSize(2)
+                .endsWith("orders|node-0|3|[4, 9)|-|-");
         assertThat(status.allHaveLeaders()).isTrue();
     }
 

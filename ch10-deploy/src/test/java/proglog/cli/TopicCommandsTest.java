@@ -33,7 +33,8 @@ final class TopicCommandsTest {
         assertThat(node.rows(0, "topic create one t -p 2 -r 1 --if-not-exists"))
                 .containsExactly(
                         "created one with 2 partitions", "t exists already, and is unchanged");
-        assertThat(node.rows(0, "topic create two")).containsExactly("created two with 1 partition");
+        assertThat(node.rows(0, "topic create two"))
+                .containsExactly("created two with 1 partition");
         assertThat(node.changes).containsExactly("create one 2 {}", "create two 1 {}");
 
         node.failures.put("GetServers ", Status.PERMISSION_DENIED);
@@ -140,8 +141,8 @@ final class TopicCommandsTest {
         "topic list, there are no topics, there is no topic on which",
         "log list, there is only the default log, no permission on 1 more"
     })
-    void saysWhyAListIsEmptyOrStale(String command, String none, String hidden, @TempDir Path folder)
-            throws IOException {
+    void saysWhyAListIsEmptyOrStale(
+            String command, String none, String hidden, @TempDir Path folder) throws IOException {
         try (FakeNode empty = new FakeNode(folder)) {
             assertThat(empty.rows(0, command)).hasSize(2).last().asString().contains(none);
 

@@ -187,7 +187,9 @@ final class ConsoleRoutesTest {
 
         assertThat(appended.body()).startsWith("{\"first\":0,\"next\":3,\"micros\":");
         assertThat(log.read(2).value()).isEqualTo(Bytes.utf8("hé"));
-        assertThat(Searches.complete(() -> get("/console/records?from=1&count=10&fresh=true").body()))
+        assertThat(
+                        Searches.complete(
+                                () -> get("/console/records?from=1&count=10&fresh=true").body()))
                 .startsWith("{\"first\":0,\"next\":3,\"records\":[{\"offset\":1,")
                 .contains("\"offset\":2", "\"bytes\":3,\"value\":\"hé\",\"isText\":true");
         assertThat(get("/console/records?from=0&count=1").body()).doesNotContain("\"offset\":1");

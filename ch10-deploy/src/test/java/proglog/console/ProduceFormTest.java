@@ -19,7 +19,8 @@ final class ProduceFormTest {
 
     @Test
     void takesTextHexAndNull() {
-        String json = "{'value':{'hex':'61 62'},'headers':[{'name':'h','value':null}],'partition':2}";
+        String json =
+                "{'value':{'hex':'61 62'},'headers':[{'name':'h','value':null}],'partition':2}";
 
         assertThat(parse(json, 3))
                 .isEqualTo(new ProduceForm(2, Message.of("ab").withHeader("h", Bytes.NULL)));

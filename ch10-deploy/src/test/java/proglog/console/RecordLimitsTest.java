@@ -94,7 +94,8 @@ final class RecordLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"1, '', 200", "10000, '', 200", "1, INVALID_RECORD, 400", "1, TOO_LARGE, 413"})
-    void appendsUpToTenThousandCopiesUnlessTheLogRejectsThem(int copies, String reason, int status) {
+    void appendsUpToTenThousandCopiesUnlessTheLogRejectsThem(
+            int copies, String reason, int status) {
         ScriptedLog target = new ScriptedLog();
         if (!reason.isEmpty()) {
             target.rejection = Optional.of(new RejectedException(reason, "no"));

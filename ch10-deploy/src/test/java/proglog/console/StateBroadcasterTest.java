@@ -112,9 +112,11 @@ final class StateBroadcasterTest {
     void aStreamThatEndsMakesRoomForAnotherViewer() {
         BodyStream events =
                 new EventStream(broadcaster)
-                        .handle(new Request("GET", "/console/events", Map.of(), Bytes.EMPTY))
-                        .stream()
-                        .orElseThrow();
+                                .handle(
+                                        new Request(
+                                                "GET", "/console/events", Map.of(), Bytes.EMPTY))
+                                .stream()
+                                .orElseThrow();
         BodyStream.Sink gone =
                 _ -> {
                     throw new IOException("the browser has gone");

@@ -90,13 +90,12 @@ final class VoterCheckTest {
     void asksTheLeaderEveryTwoSecondsAndTrustsAnAnswerForTen() throws InterruptedException {
         List<Long> asked = new ArrayList<>();
         consensus.follow(1, Optional.of(OTHER));
-        consensus.onBarrier(
-                () -> {
-                    asked.add(TimeUnit.NANOSECONDS.toSeconds(now.get()));
-                    return asked.size() < 3
-                            ? CompletableFuture.completedFuture(null)
-                            : new CompletableFuture<>();
-                });
+        consensus.onBarrier(() -> {
+            asked.add(TimeUnit.NANOSECONDS.toSeconds(now.get()));
+            return asked.size() < 3
+                    ? CompletableFuture.completedFuture(null)
+                    : new CompletableFuture<>();
+        });
 
         for (long seconds : new long[] {100, 1, 1, 10}) {
             assertThat(problemAfter(seconds)).isEmpty();

@@ -89,11 +89,10 @@ final class LeaderWatchTest {
                 };
 
         try (var waits =
-                Background.start(
-                        () -> {
-                            watch.awaitChangeOr(never, seen, LATER);
-                            return watch.canTryAgain(seen, LATER);
-                        })) {
+                Background.start(() -> {
+                    watch.awaitChangeOr(never, seen, LATER);
+                    return watch.canTryAgain(seen, LATER);
+                })) {
             asked.await();
             watch.close();
 

@@ -76,8 +76,7 @@ record MinInSync(Topics topics, LogState log, Partition partition) {
     }
 
     private boolean areAllUp() {
-        List<String> up =
-                topics.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
+        List<String> up = topics.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
         return log.getCopiesList().stream().allMatch(copy -> up.contains(copy.getNode()));
     }
 
