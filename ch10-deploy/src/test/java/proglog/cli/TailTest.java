@@ -39,7 +39,7 @@ final class TailTest {
         Random random = new Random(1);
         NavigableSet<Long> log = new TreeSet<>();
         long next = 7;
-        while (log.size() < 40) {
+        while (log.size() < 100) {
             next += random.nextInt(4) == 0 ? 1L << random.nextInt(40) : 0;
             log.add(next++);
             for (int wanted = 0; wanted <= log.size() + 1; wanted++) {
