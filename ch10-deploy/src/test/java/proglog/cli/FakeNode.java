@@ -2,6 +2,7 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.InsecureChannelCredentials;
@@ -104,11 +105,13 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     private final LogServer server;
     private final TestCli cli;
 
-    FakeNode(Path folder) throws IOException {
+    FakeNode(Path folder, BindableService... more) throws IOException {
+        var builder = LogServer.builder().intercept(new Naming());
+        for (BindableService service : more) {
+            builder = builder.serve(service);
+        }
         server =
-                LogServer.builder()
-                        .intercept(new Naming())
-                        .serve(this)
+                builder.serve(this)
                         .serve(new LogService(records(""), this::servers))
                         .start(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
         cli = TestCli.in(folder).with("PROGLOG_ADDR", address());
