@@ -82,9 +82,18 @@ final class DistributionTest {
                         echo hello | "$full/bin/proglog" produce
                         JAVA_HOME=$full/runtime $plain/bin/proglog consume
                         "$full/bin/proglog" down --delete
+
+                        # A shell starts its background jobs with SIGINT ignored.
+                        env --default-signal=INT "$full/bin/proglog" dev >/tmp/dev 2>&1 &
+                        until grep -sq 'is ready' /tmp/dev; do kill -0 $!; sleep 0.1; done
+                        bash -c ': </dev/tcp/localhost/9092'
+                        kill -INT $!
+                        wait $! || echo "Ctrl-C gave $?"
+                        cat /tmp/dev
                         """);
 
-        assertThat(printed).contains("\n0\nhello\n");
+        assertThat(printed)
+                .contains("\n0\nhello\n", "Kafka     localhost:9092\n", "Ctrl-C gave 130\n");
     }
 
     @Test
