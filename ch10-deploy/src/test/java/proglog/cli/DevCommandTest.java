@@ -157,10 +157,21 @@ final class DevCommandTest {
         start();
 
         for (String address : List.of("localhost:" + port, "127.0.0.1:" + (port + 1))) {
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {
-                Node broker = admin.describeCluster().nodes().get().iterator().next();
-                assertThat(broker.host() + ":" + broker.port()).isEqualTo(address);
-            }
+            assertThat(advertisedAt(address)).isEqualTo(address);
+        }
+    }
+
+    @Test
+    void tellsClientsTheAddressOfItsOption() throws Exception {
+        start("--port=" + port, "--advertise-kafka-addr=127.0.0.1:" + port);
+
+        assertThat(advertisedAt("localhost:" + port)).isEqualTo("127.0.0.1:" + port);
+    }
+
+    private static String advertisedAt(String address) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {
+            Node broker = admin.describeCluster().nodes().get().iterator().next();
+            return broker.host() + ":" + broker.port();
         }
     }
 

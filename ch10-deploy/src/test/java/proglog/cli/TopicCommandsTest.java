@@ -119,6 +119,7 @@ final class TopicCommandsTest {
                 .endsWith("u|0|a|b (follower)|none|[0, 0)|0 B");
         assertThat(node.rows(0, "topic list --detailed")).hasSize(4);
         assertThat(node.rows(0, "topic list --output json"))
+                .isEqualTo(node.rows(0, "topic list --format json"))
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("{\"topic\":"));
     }

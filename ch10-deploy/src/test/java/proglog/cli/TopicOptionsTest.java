@@ -35,9 +35,9 @@ final class TopicOptionsTest {
 
     @Test
     void createsATopicWithTheSettingsOfBothNotations() {
-        node.rows(0, "topic create new -c a=1 --add-config b=[x,y],c=d=e");
+        node.rows(0, "topic create new -c a=1 --add-config b=[x,y],c=d=e --topic-config f=2");
 
-        assertThat(node.changes).containsExactly("create new 1 {a=1, b=x,y, c=d=e}");
+        assertThat(node.changes).containsExactly("create new 1 {a=1, b=x,y, c=d=e, f=2}");
     }
 
     @ParameterizedTest
@@ -50,6 +50,7 @@ final class TopicOptionsTest {
                     --retain-age 0      | other keeps all records
                     --set c=3           | other keeps all records;a=1;b=2;c=3
                     --delete a          | other keeps all records;b=2
+                    --delete-config b   | other keeps all records;a=1
                     """)
     void printsWhatHoldsAfterAChange(String option, String lines) {
         assertThat(node.rows(0, "topic configure other " + option))
