@@ -37,8 +37,7 @@ abstract class TopicChangeCommand extends ClientCommand {
     }
 
     // As in Kafka, one rejection does not hold up the other topics. But after a timeout each
-    // further
-    // step would wait in vain.
+    // further step would wait in vain.
     @Override
     final int run(ClusterConnection cluster) throws IOException {
         List<Step> steps = plan(cluster.cluster());
