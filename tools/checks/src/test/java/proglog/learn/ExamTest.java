@@ -75,6 +75,8 @@ final class ExamTest {
 
     @Test
     @Tag("slow")
+    @Tag("cluster")
+    @Tag("minutes")
     @Timeout(2400)
     void theSecondAnswerPassesItsStagesAndTheExam() {
         takeTheModelAnswer();
@@ -98,6 +100,8 @@ final class ExamTest {
 
     @Test
     @Tag("slow")
+    @Tag("cluster")
+    @Tag("minutes")
     @Timeout(1200)
     void theProjectOfAnEarlierVersionPassesUnchanged() throws IOException {
         Path archive = Path.of("src/test/resources/proglog/learn/project-909aef46.zip");
@@ -111,6 +115,8 @@ final class ExamTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     @Tag("slow")
+    @Tag("cluster")
+    @Tag("minutes")
     @Timeout(1200)
     void aMistakeEndsInItsStory(String file) {
         takeTheModelAnswer();

@@ -30,6 +30,7 @@ import proglog.v1.Server;
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("cluster")
+@Tag("minutes")
 @Tag("slow") // some twenty nodes are started
 final class KubernetesTest {
 
