@@ -2,6 +2,8 @@ package proglog.deploy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// @param said its output
 record Program(int exitCode, String said) {
 
-    private static final int MINUTES = 5;
+    private static final int MINUTES = 15; // building the image on a busy machine takes several
 
     // Only a slow machine prints these, and PROGLOG_QUIET would not reach into a container.
     private static final String WAIT_NOTICE = "proglog: waiting for .* \\(\\d+ s\\).*\\R";
@@ -39,21 +41,36 @@ record Program(int exitCode, String said) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(environment);
         try {
-            Process process = builder.start();
-            process.getOutputStream().close();
-            String said =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                            .replaceAll(WAIT_NOTICE, "");
-            if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
-                process.destroyForcibly();
-                return new Program(-1, said + "\nand did not end");
+            Path output = Files.createTempFile("program", ".txt"); // reading a pipe has no timeout
+            try {
+                return await(builder.redirectOutput(output.toFile()).start(), output);
+            } finally {
+                Files.delete(output);
             }
-            return new Program(process.exitValue(), said);
         } catch (IOException failure) {
             return new Program(-1, String.valueOf(failure.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new Program(-1, "interrupted");
+        }
+    }
+
+    private static Program await(Process process, Path output)
+            throws IOException, InterruptedException {
+        try {
+            process.getOutputStream().close();
+            boolean hasEnded = process.waitFor(MINUTES, TimeUnit.MINUTES);
+            String said =
+                    new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
+                            .replaceAll(WAIT_NOTICE, "");
+            return hasEnded
+                    ? new Program(process.exitValue(), said)
+                    : new Program(-1, said + "\nand did not end");
+        } finally {
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+            }
         }
     }
 }
