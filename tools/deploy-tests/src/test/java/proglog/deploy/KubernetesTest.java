@@ -65,7 +65,7 @@ final class KubernetesTest {
                 "certificates.secretName=ordered-certs");
 
         release.upgrade(tag(ProglogImage.name()));
-        kubernetes.run("kubectl delete pod " + release.selector());
+        release.deletePods(release.selector());
         release.awaitReady(3);
         // Through the Service, which leads to any ready node.
         String address = kubernetes.get("service proglog").at("/spec/clusterIP").asString();
@@ -156,8 +156,8 @@ final class KubernetesTest {
         kubernetes.run("helm rollback proglog");
         release.awaitReady(3);
         awaitVoters(3);
-        kubernetes.run(
-                "kubectl delete pvc data-proglog-0 --wait=false; kubectl delete pod proglog-0");
+        kubernetes.run("kubectl delete pvc data-proglog-0 --wait=false");
+        release.deletePods("proglog-0");
         release.awaitReady(3);
 
         awaitVoters(3);
@@ -180,7 +180,7 @@ final class KubernetesTest {
 
     @Test
     void allPodsAreLostTogether() {
-        kubernetes.run("kubectl delete pod --force --grace-period=0 " + release.selector());
+        release.deletePods("--force --grace-period=0 " + release.selector());
     }
 
     /// Without those for operators, which this cluster does not have.

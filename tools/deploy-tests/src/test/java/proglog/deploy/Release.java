@@ -78,6 +78,18 @@ record Release(Kubernetes kubernetes, String name) {
                 .toList();
     }
 
+    /// Deletes the pods that `arguments` name, and waits until they are gone. The wait of `kubectl`
+    /// can mistake a new pod for the old one, and then never ends (kubernetes/kubernetes#135562).
+    void deletePods(String arguments) {
+        kubernetes.run("kubectl delete pod --wait=false " + arguments);
+        Waiting.until("the end of the deleted pods")
+                .atMost(LIMIT)
+                .pollInterval(PAUSE)
+                .until(() ->
+                        kubernetes.get("pods " + selector()).findValue("deletionTimestamp")
+                                == null);
+    }
+
     /// Waits until it has `count` pods and all are ready, and returns them.
     List<Pod> awaitReady(int count) {
         kubernetes.tryToRun("kubectl rollout status statefulset --timeout=4m " + selector());

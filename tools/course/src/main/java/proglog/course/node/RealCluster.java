@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -174,10 +175,17 @@ final class RealCluster implements Nodes, AutoCloseable {
         kubectl("rollout", "status", statefulSet(), TIMEOUT);
     }
 
+    /// The wait of `kubectl delete` can mistake a new pod for the old one, and then times out
+    /// (kubernetes/kubernetes#135562). So this waits by itself.
     @Override
     public void kill(List<ClusterNode> some) {
         Stream<String> pods = some.stream().map(node -> "pod/" + node.name());
-        kubectl(Stream.concat(Stream.of("delete", TIMEOUT), pods).toArray(String[]::new));
+        kubectl(Stream.concat(Stream.of("delete", "--wait=false"), pods).toArray(String[]::new));
+        BooleanSupplier areGone =
+                () -> !kubectl("get", "pods", "-o", "json").contains("deletionTimestamp");
+        if (!Deadline.after(LIMIT).poll(Duration.ofSeconds(1), areGone)) {
+            throw story("The deleted pods do not end.");
+        }
     }
 
     /// Called when calls fail. A forward can end with its pod or stay and lead nowhere, so this
@@ -230,9 +238,9 @@ final class RealCluster implements Nodes, AutoCloseable {
         return Stream.concat(where, Stream.of(words)).toArray(String[]::new);
     }
 
-    private void kubectl(String... words) {
+    private String kubectl(String... words) {
         try {
-            Image.run(command(words));
+            return Image.run(command(words));
         } catch (IOException failure) {
             throw story(String.valueOf(failure.getMessage()));
         }
