@@ -187,8 +187,8 @@ final class DiskUseTest {
     @Test
     void writesNothingAfterAFailedSyncInTheBackground() {
         try (SegmentedLog log = open(SegmentedLogConfig.defaults().withSync(SyncPolicy.INTERVAL))) {
-            disk.fail(Operation.FORCE, "Input/output error");
             log.append(Bytes.utf8("a"));
+            disk.fail(Operation.FORCE, "Input/output error");
 
             Background.until(() -> !log.isWritable());
 
