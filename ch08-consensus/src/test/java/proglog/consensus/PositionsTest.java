@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,9 +108,13 @@ final class PositionsTest {
     @Test
     void mayBeSavedAfterATimeOut() {
         consensus.lead(1);
-        Deadline tooSoon = Deadline.after(Duration.ofMillis(50));
+        Function<Deadline, Boolean> save =
+                deadline -> {
+                    positions.save("reports", 7, deadline);
+                    return true;
+                };
 
-        assertThatThrownBy(() -> positions.save("reports", 7, tooSoon))
+        assertThatThrownBy(() -> ShortDeadline.call(Duration.ofMillis(50), save))
                 .isInstanceOf(OutcomeUnknownException.class);
         consensus.commit();
 

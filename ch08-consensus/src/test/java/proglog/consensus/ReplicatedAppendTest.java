@@ -77,9 +77,7 @@ final class ReplicatedAppendTest {
 
     @Test
     void reportsAtTheDeadlineThatNothingHappened() {
-        Deadline soon = Deadline.after(Duration.ofMillis(120));
-
-        assertThatThrownBy(() -> log.append(batch("a"), soon))
+        assertThatThrownBy(() -> appendWithin(Duration.ofMillis(120), batch("a")))
                 .isInstanceOf(NotLeaderException.class)
                 .hasMessage("a is not the leader, and knows of no leader");
     }
@@ -139,7 +137,8 @@ final class ReplicatedAppendTest {
     @Test
     void neverReportsThatNothingHappenedAfterAnUnknownOutcome() throws InterruptedException {
         consensus.lead(1);
-        try (var append = append(numbered(1, "a"), Deadline.after(Duration.ofMillis(500)))) {
+        try (var append =
+                Background.start(() -> appendWithin(Duration.ofMillis(500), numbered(1, "a")))) {
             Background.until(() -> consensus.pending() == 1);
 
             consensus.abandon(unknown);
@@ -183,23 +182,14 @@ final class ReplicatedAppendTest {
     void reportsAnUnknownOutcomeAtTheDeadline() {
         consensus.lead(1);
 
-        assertThatThrownBy(() -> proposeWithin(Duration.ofMillis(50)))
+        assertThatThrownBy(() -> appendWithin(Duration.ofMillis(50), batch("a")))
                 .isInstanceOf(OutcomeUnknownException.class)
                 .hasMessage(
                         "not acknowledged before the deadline, but the write may still succeed");
     }
 
-    // On a busy machine, a short deadline may pass before the batch is proposed.
-    private void proposeWithin(Duration timeout) {
-        Deadline deadline = Deadline.after(timeout);
-        try {
-            log.append(batch("a"), deadline);
-        } catch (LogUnavailableException failure) {
-            if (consensus.pending() > 0 || !deadline.hasPassed() || timeout.toSeconds() > 0) {
-                throw failure;
-            }
-            proposeWithin(timeout.multipliedBy(4));
-        }
+    private OffsetRange appendWithin(Duration timeout, Batch batch) {
+        return ShortDeadline.call(timeout, deadline -> log.append(batch, deadline));
     }
 
     @Test
