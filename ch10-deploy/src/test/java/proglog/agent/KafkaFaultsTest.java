@@ -106,12 +106,13 @@ final class KafkaFaultsTest {
             try (Proglog root = agents.connect("root")) {
                 var settings = Map.of("min.insync.replicas", "3", "max.message.bytes", "16777216");
                 root.logs().create("orders", Retention.getDefaultInstance(), 1, settings);
-                String leader = TestLogs.awaitWhole(root, "orders", 3).getLeader();
+                // Another leader would hand the partition over to the preferred one.
+                TestLogs.awaitLedBy(root, "orders", "a");
                 byte[] value = new byte[(16 << 20) - 74];
                 MemoryRecords largest =
                         MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value));
                 assertThat(largest.sizeInBytes()).isEqualTo(16 << 20);
-                try (RawKafka raw = kafka.raw(leader, Optional.of("root"))) {
+                try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {
                     // Another node may have described the log, from newer reports.
                     Background.until(() -> raw.inSync("orders") == 3);
                     raw.produce("orders", largest);
@@ -122,7 +123,7 @@ final class KafkaFaultsTest {
                     assertThat(root.log("orders").read(0).message().value().length())
                             .isEqualTo(value.length);
 
-                    agents.stop(leader.equals("a") ? "b" : "a");
+                    agents.stop("b");
                     MemoryRecords small = RawKafka.batch(raw.newProducer(), 0, 1);
                     raw.produce("orders", small);
                     assertThat(raw.produced()).startsWith("NOT_ENOUGH_REPLICAS");

@@ -75,8 +75,8 @@ final class KilledNodeTest {
             assertThat(TestKafka.take(consumer, 1)).hasSize(1);
             ConsumerGroupMetadata member = consumer.groupMetadata();
             try (Proglog client = join("b", "c")) {
-                awaitLedByTheProcess(client, "orders");
-                awaitLedByTheProcess(client, "kafka:groups");
+                TestLogs.awaitLedBy(client, "orders", "a");
+                TestLogs.awaitLedBy(client, "kafka:groups", "a");
                 consumer.commitSync();
 
                 process.close();
@@ -117,7 +117,7 @@ final class KilledNodeTest {
         List<RawKafka> callers =
                 List.of(kafka.raw("a", ROOT), kafka.raw("a", ROOT), kafka.raw("a", ROOT));
         try (Proglog client = join("b", "c")) {
-            awaitLedByTheProcess(client, "orders");
+            TestLogs.awaitLedBy(client, "orders", "a");
             for (RawKafka caller : callers) {
                 Background.until(() -> endOffset(ask(caller)).equals("1"));
             }
@@ -165,7 +165,7 @@ final class KilledNodeTest {
     void theReplicaOfAKilledNodeIsReplacedAfterFiveMinutes() throws Exception {
         append("kept");
         try (Proglog client = join("b", "c")) {
-            awaitLedByTheProcess(client, "orders");
+            TestLogs.awaitLedBy(client, "orders", "a");
             agents.start("d");
             Background.until(() -> agents.isReady("d"));
 
@@ -197,10 +197,5 @@ final class KilledNodeTest {
             agents.start(node);
         }
         return agents.connect("root");
-    }
-
-    private static void awaitLedByTheProcess(Proglog client, String log) {
-        TestLogs.awaitWhole(client, log, 3);
-        TestLogs.await(client, log, now -> now.getLeader().equals("a"));
     }
 }

@@ -177,6 +177,8 @@ final class NamedLogFaultsTest {
         List<String> nodes = List.of("a", "b", "c", "d", "e");
         TestKafka kafka = new TestKafka(agents, nodes);
         nodes.forEach(node -> agents.settings(node).put(Setting.ZONE, "zone-" + node));
+        // The five nodes share one heap. A node that missed a report would get no new replica.
+        nodes.forEach(node -> agents.settings(node).put(Setting.ELECTION_TIMEOUT, "2s"));
         agents.startThree();
         agents.start("d");
         agents.start("e");
@@ -205,6 +207,11 @@ final class NamedLogFaultsTest {
                 assertThat(TestLogs.values(client.log(name))).containsExactly(name, "meanwhile");
             }
             movesTheLeadingCopy(client, "l0");
+            // Any node may serve the rebalance, and rejects it while the lost node is a member.
+            for (String node : nodes) {
+                Background.until(
+                        () -> node.equals(lost) || agents.agent(node).log().nodes().size() == 4);
+            }
             emptiesANode(client, names);
         }
     }
@@ -226,9 +233,7 @@ final class NamedLogFaultsTest {
     }
 
     private void emptiesANode(Proglog client, List<String> names) {
-        String node = client.logs().describe("l1").getLeader();
-        // A rebalance is rejected while the stopped node is still a member.
-        Background.until(() -> agents.agent(node).log().nodes().size() == 4);
+        String node = TestLogs.awaitWhole(client, "l1", 3).getLeader();
 
         assertThat(
                         TestCommands.run(

@@ -54,6 +54,12 @@ final class TestLogs {
                                                         && copy.getNext() == log.getNext()));
     }
 
+    /// Waits until the log has three replicas with all its records, and `node` leads it.
+    static void awaitLedBy(Proglog client, String name, String node) {
+        awaitWhole(client, name, 3);
+        await(client, name, log -> log.getLeader().equals(node));
+    }
+
     /// Returns the description that has met `condition`; the next one may not.
     static LogInfo await(Proglog client, String name, Predicate<LogInfo> condition) {
         LogInfo[] last = {LogInfo.getDefaultInstance()};
