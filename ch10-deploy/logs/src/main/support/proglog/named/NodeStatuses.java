@@ -120,13 +120,7 @@ final class NodeStatuses {
                 new StreamObserver<>() {
                     @Override
                     public void onNext(NodeReport report) {
-                        latest.put(node.name(), new Heard(report, askedNanos));
-                        heardNanos.put(node.name(), System.nanoTime());
-                        formats.put(node.name(), report.getFormat());
-                        report.getKnownFormatsMap().forEach(formats::putIfAbsent);
-                        zones.put(node.name(), report.getZone());
-                        report.getKnownZonesMap().forEach(zones::putIfAbsent);
-                        kafkaAddresses.put(node.name(), report.getKafkaAddr());
+                        store(node.name(), report, askedNanos);
                         answer.complete(new Answer(Optional.of(report), Status.OK));
                     }
 
@@ -155,6 +149,18 @@ final class NodeStatuses {
                                 ReportRequest.newBuilder().setIsDetailed(isDetailed).build(),
                                 listener));
         return answer;
+    }
+
+    // Readers take no lock, so the order matters. Placement needs the format and the zone of a node
+    // as soon as that node is up. Topics.brokers takes an address as proof that a report is stored.
+    private void store(String node, NodeReport report, long askedNanos) {
+        heardNanos.put(node, System.nanoTime());
+        formats.put(node, report.getFormat());
+        report.getKnownFormatsMap().forEach(formats::putIfAbsent);
+        zones.put(node, report.getZone());
+        report.getKnownZonesMap().forEach(zones::putIfAbsent);
+        latest.put(node, new Heard(report, askedNanos));
+        kafkaAddresses.put(node, report.getKafkaAddr());
     }
 
     // If a busy node counted as down, the logs that it leads would all hold elections, and those

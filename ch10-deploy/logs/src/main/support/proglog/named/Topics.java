@@ -87,7 +87,7 @@ public final class Topics {
         return new ClusterAdmin(routes);
     }
 
-    /// All nodes, by name. A node that has not reported yet is queried first.
+    /// All nodes, by name. Until this node has reported its own address, all nodes are asked first.
     public List<Broker> brokers() {
         NodeStatuses reports = node.reports();
         if (reports.kafkaAddress(self()).isEmpty()) {

@@ -35,10 +35,7 @@ final class PolledNodeTest {
     @AutoClose private PeerNetwork group;
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Consumer<StreamObserver<NodeReport>> response =
-            reply -> {
-                reply.onNext(NodeReport.getDefaultInstance());
-                reply.onCompleted();
-            };
+            responseWith(NodeReport.newBuilder());
 
     @BeforeAll
     static void listen(@TempDir Path certificates) throws IOException {
@@ -56,6 +53,14 @@ final class PolledNodeTest {
                         response.accept(reply);
                     }
                 });
+    }
+
+    private static Consumer<StreamObserver<NodeReport>> responseWith(NodeReport.Builder fields) {
+        NodeReport report = fields.build();
+        return reply -> {
+            reply.onNext(report);
+            reply.onCompleted();
+        };
     }
 
     // Returns when `b` has reported.
@@ -99,18 +104,29 @@ final class PolledNodeTest {
     @Test
     void learnsTheFormatOfANodeThatIsDownFromAnotherNode() {
         response =
-                reply -> {
-                    reply.onNext(
-                            NodeReport.newBuilder()
-                                    .setFormat(3)
-                                    .putAllKnownFormats(Map.of("b", 0, "down", 2))
-                                    .build());
-                    reply.onCompleted();
-                };
+                responseWith(
+                        NodeReport.newBuilder()
+                                .setFormat(3)
+                                .putAllKnownFormats(Map.of("b", 0, "down", 2)));
         NodeStatuses statuses = statuses(Duration.ofHours(1));
 
         assertThat(statuses.format("down")).contains(2);
         assertThat(statuses.formats()).as("of the voters only").isEqualTo(Map.of("b", 3));
+    }
+
+    // A long report takes a while to store, so the test looks at the statuses meanwhile.
+    @Test
+    void aNodeIsUpOnlyOnceItsFormatsAndZonesAreStored() {
+        NodeReport.Builder report = NodeReport.newBuilder().setZone("east");
+        for (int node = 1; node <= 50_000; node++) {
+            report.putKnownFormats("n" + node, 2).putKnownZones("n" + node, "west");
+        }
+        response = responseWith(report);
+        NodeStatuses statuses = statuses(Duration.ofHours(1));
+
+        assertThat(statuses.zone("n50000")).isEqualTo("west");
+        assertThat(statuses.zone("b")).isEqualTo("east");
+        assertThat(statuses.format("n50000")).contains(2);
     }
 
     @Test
