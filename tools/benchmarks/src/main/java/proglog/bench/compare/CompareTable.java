@@ -3,6 +3,7 @@ package proglog.bench.compare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,7 +63,7 @@ final class CompareTable {
 
         ### %s
 
-        The medians of the rounds. In brackets is `%s` over that system: the median of the rounds' ratios.
+        Each figure is the median of the rounds. In brackets is the figure of `%s` divided by that figure.
 
         %s
 
@@ -70,11 +71,15 @@ final class CompareTable {
                 .formatted(title, ours, table(loads, systems, ours));
     }
 
+    // The reports of earlier versions store the median of the rounds' ratios, so this divides anew.
     private static String median(Comparison load, Comparison.Result result, String ours) {
-        String median = Numbers.show(result.median());
-        return result.system().equals(ours) || load.result(ours).isEmpty()
-                ? median
-                : "%s (%s)".formatted(median, Numbers.show(result.ratio()));
+        double theirs = result.median();
+        String median =
+                theirs < 1 ? String.format(Locale.ROOT, "%.3f", theirs) : Numbers.show(theirs);
+        return load.result(ours)
+                .filter(_ -> !result.system().equals(ours))
+                .map(own -> "%s (%s)".formatted(median, Numbers.show(own.median() / theirs)))
+                .orElse(median);
     }
 
     private static String systems(CompareReport report) {

@@ -43,8 +43,8 @@ record Comparison(
     /// @param median over the rounds
     /// @param min of the rounds
     /// @param max of the rounds
-    /// @param ratio ours over this one, round by round: the median. Ours is `ours`, or else
-    ///   `ours-kafka`; 1 if neither has a result
+    /// @param ratio our median over this median. Ours is `ours`, or else `ours-kafka`; 1 if neither
+    ///   has a result
     /// @param minRatio of the rounds
     /// @param maxRatio of the rounds
     record Result(
@@ -68,7 +68,7 @@ record Comparison(
                     Numbers.round(own.median()),
                     Numbers.round(own.min()),
                     Numbers.round(own.max()),
-                    Numbers.round(ratio.median()),
+                    Numbers.round(Samples.median(ours, Double::doubleValue) / own.median()),
                     Numbers.round(ratio.min()),
                     Numbers.round(ratio.max()));
         }

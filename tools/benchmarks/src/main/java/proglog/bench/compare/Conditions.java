@@ -2,7 +2,6 @@ package proglog.bench.compare;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import proglog.bench.MachineInfo;
 import proglog.bench.Numbers;
 
@@ -44,15 +43,27 @@ record Conditions(double otherWorkBefore, double otherWorkDuring, List<WarmUp.Ou
 
     /// A sentence that names the systems that were measured before they were steady, if any were.
     Optional<String> unsteadyNotice() {
-        String names =
+        List<String> names =
                 warmUps.stream()
                         .filter(each -> !each.isSteady())
-                        .map(each -> "`" + each.system() + "`")
-                        .collect(Collectors.joining(", "));
+                        .map(each -> product(each.system()))
+                        .distinct()
+                        .toList();
+        String doubt =
+                names.size() == 1
+                        ? " was still warming up, so its throughput may be too low and its"
+                        : " were still warming up, so their throughput may be too low and their";
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "The warm-up reached its limit before the rate was steady for %s."
-                                .formatted(names));
+                : Optional.of(String.join(" and ", names) + doubt + " latency too high.");
+    }
+
+    private static String product(String system) {
+        return switch (system) {
+            case "ours", "ours-kafka" -> "Proglog";
+            case "kafka", "kafka-sync" -> "Kafka";
+            case "nats", "nats-sync" -> "NATS";
+            default -> system;
+        };
     }
 }

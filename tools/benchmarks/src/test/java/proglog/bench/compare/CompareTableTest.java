@@ -38,7 +38,7 @@ class CompareTableTest {
                                     List.of(
                                             new Comparison.Result("ours", 900, 800, 950, 1, 1, 1),
                                             new Comparison.Result(
-                                                    "kafka", 1800, 1500, 2100, 0.5, 0.4, 0.6)))));
+                                                    "kafka", 1800, 1500, 2100, 0.6, 0.4, 0.6)))));
 
     @Test
     void listsTheSystemsAndTheirDurability() {
@@ -64,7 +64,8 @@ class CompareTableTest {
                 .allSatisfy(table ->
                         assertThat(table)
                                 .contains("busy: other programs used up to 35 % of its CPU time.")
-                                .contains("limit before the rate was steady for `kafka`.\n\n|"));
+                                .contains(
+                                        "\nKafka was still warming up, so its throughput may be"));
     }
 
     @Test

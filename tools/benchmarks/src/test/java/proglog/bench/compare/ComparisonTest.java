@@ -8,13 +8,14 @@ import org.junit.jupiter.api.Test;
 class ComparisonTest {
 
     @Test
-    void aRatioIsThatOfOneRound() {
+    void theRatioIsThatOfTheMediansAndItsRangeThatOfTheRounds() {
         Comparison.Result result =
-                Comparison.Result.of("theirs", List.of(10.0, 1.0, 100.0), List.of(20.0, 4.0, 50.0));
+                Comparison.Result.of(
+                        "theirs", List.of(10.0, 1.0, 100.0), List.of(20.0, 30.0, 50.0));
 
         assertThat(result.median()).isEqualTo(10);
-        assertThat(result.ratio()).isEqualTo(2); // of 2, 4 and 0.5; the medians' would be the same
+        assertThat(result.ratio()).isEqualTo(3); // the median of 2, 30 and 0.5 is not
         assertThat(result.minRatio()).isEqualTo(0.5);
-        assertThat(result.maxRatio()).isEqualTo(4);
+        assertThat(result.maxRatio()).isEqualTo(30);
     }
 }

@@ -38,6 +38,20 @@ class ConditionsTest {
         assertThat(after.percentSince(after)).isEqualTo(OtherWork.UNKNOWN);
     }
 
+    @Test
+    void eachProductThatWasNotSteadyIsNamedOnce() {
+        List<WarmUp.Outcome> warmUps =
+                List.of(
+                        new WarmUp.Outcome("ours", 60, true, List.of()),
+                        new WarmUp.Outcome("kafka-sync", 60, false, List.of()),
+                        new WarmUp.Outcome("kafka", 60, false, List.of()),
+                        new WarmUp.Outcome("etcd", 60, false, List.of()));
+
+        assertThat(new Conditions(0, 0, warmUps).unsteadyNotice().orElseThrow())
+                .startsWith("Kafka and etcd were still warming up, so their throughput");
+        assertThat(new Conditions(0, 0, warmUps.subList(0, 1)).unsteadyNotice()).isEmpty();
+    }
+
     private static String process(int user, int endedChildren) {
         return "7 (a) b) S 1 7 7 0 -1 0 9 9 9 9 %s 99 %s 99 20 0".formatted(user, endedChildren);
     }
