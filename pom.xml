@@ -45,8 +45,8 @@
     <module>ch08-consensus/engines/atomix</module>
     <module>ch08-consensus</module>
     <module>ch09-loadbalance</module>
-    <module>ch10-deploy/logs</module>
-    <module>ch10-deploy/kafka</module>
+    <module>broker/topics</module>
+    <module>broker/kafka</module>
     <module>ch10-deploy</module>
     <module>ch09-loadbalance/client</module>
     <module>ch10-deploy/test-kit</module>
@@ -855,7 +855,7 @@
         <version>3.6.1</version>
         <executions>
           <execution>
-            <id>beside-the-core</id>
+            <id>source-directories</id>
             <goals>
               <goal>add-source</goal>
             </goals>

@@ -62,7 +62,7 @@ exit /b 0
 :do_user
 :do_completion
 set "MODULE=ch10-deploy"
-if "%PROGLOG_ACL%"=="%ROOT%\ch05-security\acl" set "PROGLOG_ACL=%ROOT%\ch10-deploy\logs\acl"
+if "%PROGLOG_ACL%"=="%ROOT%\ch05-security\acl" set "PROGLOG_ACL=%ROOT%\broker\topics\acl"
 set "MAIN=proglog.cli.Main %COMMAND%"
 goto start
 
@@ -223,7 +223,7 @@ exit /b 0
 
 rem Maven leaves the file target\built behind, dated when that build began.
 :is_built
-powershell -NoProfile -Command "Set-Location -LiteralPath $env:ROOT; $b = Get-Item ($env:MODULE + '/target/built') -ErrorAction Ignore; if (-not $b -or (Get-ChildItem pom.xml, */pom.xml, ($env:MODULE + '/pom.xml'), */src/main, ch08-consensus/engines/*/pom.xml, ch08-consensus/engines/*/src/main, ch10-deploy/logs/pom.xml, ch10-deploy/logs/src/main, ch10-deploy/kafka/pom.xml, ch10-deploy/kafka/src/main, ($env:MODULE + '/src/main') -Recurse | Where-Object LastWriteTime -gt $b.LastWriteTime | Select-Object -First 1)) { exit 1 }"
+powershell -NoProfile -Command "Set-Location -LiteralPath $env:ROOT; $b = Get-Item ($env:MODULE + '/target/built') -ErrorAction Ignore; if (-not $b -or (Get-ChildItem pom.xml, */pom.xml, ($env:MODULE + '/pom.xml'), */src/main, ch08-consensus/engines/*/pom.xml, ch08-consensus/engines/*/src/main, broker/*/pom.xml, broker/*/src/main, ($env:MODULE + '/src/main') -Recurse | Where-Object LastWriteTime -gt $b.LastWriteTime | Select-Object -First 1)) { exit 1 }"
 exit /b %ERRORLEVEL%
 
 :build

@@ -205,6 +205,36 @@
       </resource>
     </resources>
     <plugins>
+      <!-- The command line has a directory for each subject. Each may use only those after it (SubjectsTest). -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>source-directories</id>
+            <configuration>
+              <sources>
+                <source>src/main/support</source>
+                <source>src/main/hardening</source>
+                <source>src/main/console</source>
+                <source>src/main/cli/main</source>
+                <source>src/main/cli/users</source>
+                <source>src/main/cli/local</source>
+                <source>src/main/cli/backup</source>
+                <source>src/main/cli/topics</source>
+                <source>src/main/cli/dev</source>
+                <source>src/main/cli/cluster</source>
+                <source>src/main/cli/groups</source>
+                <source>src/main/cli/records</source>
+                <source>src/main/cli/client</source>
+                <source>src/main/cli/processes</source>
+                <source>src/main/cli/settings</source>
+                <source>src/main/cli/terminal</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- the browser, for the tests of the book -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

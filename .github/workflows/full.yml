@@ -43,3 +43,4 @@ jobs:
             docs/reports
             target/full
             ch*/**/target/pit-reports
+            broker/*/target/pit-reports

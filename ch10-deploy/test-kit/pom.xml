@@ -89,7 +89,7 @@
   <build>
     <resources>
       <resource>
-        <directory>../logs/acl</directory>
+        <directory>../../broker/topics/acl</directory>
         <targetPath>proglog/test</targetPath>
       </resource>
     </resources>

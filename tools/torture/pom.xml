@@ -101,7 +101,7 @@
       </resource>
       <!-- what a cluster gets before its first named log -->
       <resource>
-        <directory>../../ch10-deploy/logs/acl</directory>
+        <directory>../../broker/topics/acl</directory>
         <targetPath>proglog/torture</targetPath>
       </resource>
     </resources>

@@ -58,7 +58,7 @@ const placed = new Set([...RUN, ...MEASURED, 'docs/architecture.md'])
 // A group of the navigation: a title and pages, which are files of the repository or made by the build ("/glossary").
 export const groups = [
   { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
-  { text: 'Chapters', pages: chapters.flatMap((file) => [file, ...readmes(dirname(file), /^(from-scratch|guided|exam|kafka)$/)]) },
+  { text: 'Chapters', pages: chapters.flatMap((file) => [file, ...readmes(dirname(file), /^(from-scratch|guided|exam|kafka-lesson)$/)]) },
   { text: 'More tasks', collapsed: true, pages: tasks },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'Run it', pages: ['/commands', ...RUN] },
@@ -68,7 +68,7 @@ export const groups = [
     pages: [
       ...['docs', 'docs/development'].flatMap((folder) => files(folder, /\.md$/)).filter((file) => !placed.has(file)),
       'ch08-consensus/engines/jraft/README.md',
-      'ch10-deploy/logs/README.md',
+      'broker/topics/README.md',
       '.github/CONTRIBUTING.md',
       'tools/workbook/README.md',
       'ch10-deploy/THIRD-PARTY.md',

@@ -67,7 +67,8 @@ final class EveryDoorTest {
         Path policy = folder.resolve("policy.csv");
         Files.writeString(
                 policy,
-                Files.readString(Path.of("logs/acl/policy.csv")) + "p, root, groups/*, produce\n");
+                Files.readString(Path.of("../broker/topics/acl/policy.csv"))
+                        + "p, root, groups/*, produce\n");
         agents.settings("a").put(Setting.ACL_POLICY_FILE, policy.toString());
         agents.start("a");
         root = agents.connect("root");

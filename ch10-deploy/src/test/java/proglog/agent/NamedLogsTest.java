@@ -75,7 +75,7 @@ final class NamedLogsTest {
         Path policy = folder.resolve("policy.csv");
         Files.writeString(
                 policy,
-                Files.readString(Path.of("logs/acl/policy.csv"))
+                Files.readString(Path.of("../broker/topics/acl/policy.csv"))
                         + """
                         p, nobody, *, produce
                         p, nobody, *, consume

@@ -69,7 +69,7 @@ final class TopicConsoleTest {
         Path policy =
                 Files.writeString(
                         folder.resolve("policy.csv"),
-                        Files.readString(Path.of("logs/acl/policy.csv")) + rules);
+                        Files.readString(Path.of("../broker/topics/acl/policy.csv")) + rules);
         agents.settings("a").put(Setting.ACL_POLICY_FILE, policy.toString());
         agents.start("a");
         root = agents.connect("root");

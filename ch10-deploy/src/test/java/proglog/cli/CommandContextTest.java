@@ -61,6 +61,6 @@ final class CommandContextTest {
     @Test
     void theSuppliedAclIsThatOfTheProject() {
         assertThat(SuppliedAccessList.of(with(Map.of())).folder())
-                .isEqualTo(Path.of("ch10-deploy/logs/acl").toAbsolutePath());
+                .isEqualTo(Path.of("broker/topics/acl").toAbsolutePath());
     }
 }

@@ -42,7 +42,7 @@ final class TestCli implements AutoCloseable {
         Map<String, String> environment =
                 Map.of(
                         "PROGLOG_HOME", ROOT.toString(),
-                        "PROGLOG_ACL", ROOT.resolve("ch10-deploy/logs/acl").toString(),
+                        "PROGLOG_ACL", ROOT.resolve("broker/topics/acl").toString(),
                         "PROGLOG_CLUSTER_DIR", folder.toString(),
                         "PROGLOG_PORT", String.valueOf(port));
         return new TestCli(folder, port, environment);

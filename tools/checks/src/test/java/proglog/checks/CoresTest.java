@@ -29,9 +29,7 @@ final class CoresTest {
                     new Limit("ch08-consensus", 18, 2600),
                     new Limit("ch08-consensus/engines/jraft", 12, 2700),
                     new Limit("ch09-loadbalance", 12, 1550),
-                    new Limit("ch10-deploy", 12, 1650),
-                    new Limit("ch10-deploy/logs", 13, 3400),
-                    new Limit("ch10-deploy/kafka", 9, 2400));
+                    new Limit("ch10-deploy", 12, 1650));
 
     private static final String ADVICE =
             "move what is not the chapter's subject to src/main/support, hardening or cli";

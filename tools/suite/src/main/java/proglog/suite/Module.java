@@ -46,10 +46,10 @@ record Module(Path root, String path) {
         return root.resolve(path);
     }
 
-    /// Whether it is what a reader of the course works with: a chapter, an engine, an example, or
-    /// the stages' checks and answers.
+    /// Whether it is what a reader of the course works with: a chapter, an engine, the broker, an
+    /// example, or the stages' checks and answers.
     boolean isCourse() {
-        return path.matches("(ch\\d\\d-|examples/|tools/course).*");
+        return path.matches("(ch\\d\\d-|broker/|examples/|tools/course).*");
     }
 
     /// `ch03` and `kv` as well as the whole path.

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param desk the folder that `mine` is in
 record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter> {
 
-    private static final String SOURCES = "src/main/java";
+    private static final String RUNS_THE_BROKER = "ch10-deploy";
     private static final String TESTS = "src/test/java";
     private static final String TASK = "@Task(";
 
@@ -27,13 +27,21 @@ record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter
         return folder.getFileName().toString();
     }
 
-    /// Its module, and the modules in its folder that have tasks: `ch10-deploy/kafka`.
+    /// The modules that have its tasks: its own, and for the last chapter those of the broker.
     List<Path> modules() {
-        Stream<Path> inner =
-                Folders.list(folder).stream()
-                        .filter(module -> Files.exists(module.resolve("pom.xml")))
-                        .filter(module -> !having(module.resolve(SOURCES), TASK).isEmpty());
-        return Stream.concat(Stream.of(folder), inner).toList();
+        if (!name().equals(RUNS_THE_BROKER)) {
+            return List.of(folder);
+        }
+        Stream<Path> broker =
+                Folders.list(folder.resolveSibling("broker")).stream()
+                        .filter(module -> Files.exists(module.resolve("pom.xml")));
+        return Stream.concat(Stream.of(folder), broker).toList();
+    }
+
+    // A chapter has its tasks in its core, and the broker has them with their subjects.
+    private List<Path> sources(Path module) {
+        Path main = module.resolve("src/main");
+        return module.equals(folder) ? List.of(main.resolve("java")) : Folders.list(main);
     }
 
     /// What its tests run on.
@@ -106,8 +114,10 @@ record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter
     List<Source> references() {
         List<Source> references = new ArrayList<>();
         for (Path module : modules()) {
-            having(module.resolve(SOURCES), TASK)
-                    .forEach((name, text) -> references.add(Source.parse(name, text)));
+            for (Path sources : sources(module)) {
+                having(sources, TASK)
+                        .forEach((name, text) -> references.add(Source.parse(name, text)));
+            }
         }
         return references;
     }

@@ -108,7 +108,7 @@ record ExamCommand(Project project, PrintStream out) {
         Path folder = project.folder().resolve("data/exam");
         plan.setProperty("folder", folder.toString());
         plan.setProperty("flags", flags().toString());
-        plan.setProperty("acl", project.root().resolve("ch10-deploy/logs/acl").toString());
+        plan.setProperty("acl", project.root().resolve("broker/topics/acl").toString());
         plan.setProperty("road", project.route().flag());
         plan.setProperty("reader", project.compiled(project.library(out), chapter()).toString());
         plan.setProperty("model", compiled(model()));

@@ -22,7 +22,7 @@ public record ServeCommand(Path checkout) {
 
     /// Copies the supplied ACL into the `directory` of a cluster.
     public void copyAcl(Path directory) throws IOException {
-        Path acl = checkout.resolve("ch10-deploy/logs/acl");
+        Path acl = checkout.resolve("broker/topics/acl");
         if (!Files.isDirectory(acl)) {
             acl = checkout.resolve("ch05-security/acl"); // of a version without named logs
         }
