@@ -37,9 +37,9 @@ final class CommandContextTest {
         Path elsewhere = Path.of("elsewhere").toAbsolutePath();
 
         assertThat(with(Map.of("PROGLOG_HOME", home + "/x/..")).home()).isEqualTo(home);
-        assertThat(with(Map.of("PROGLOG_HOME", home.toString())).cluster().path())
+        assertThat(with(Map.of("PROGLOG_HOME", home.toString())).clusterDirectory())
                 .isEqualTo(home.resolve("target/cluster"));
-        assertThat(with(Map.of("PROGLOG_CLUSTER_DIR", "x/../elsewhere")).cluster().path())
+        assertThat(with(Map.of("PROGLOG_CLUSTER_DIR", "x/../elsewhere")).clusterDirectory())
                 .isEqualTo(elsewhere);
     }
 

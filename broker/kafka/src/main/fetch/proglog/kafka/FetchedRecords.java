@@ -20,7 +20,7 @@ import proglog.named.Partition;
 /// A Kafka batch stays in the pooled buffer into which the log read it, until [#writeTo] copies it
 /// into the response. The whole batch is sent, and the consumer skips the records before its
 /// offset. Consecutive envelopes, the records of Proglog's own clients, are encoded as one batch.
-final class FetchedRecords implements BaseRecords, Partition.Reader {
+final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Reader {
 
     /// @param bytes the maximum total size of the batches
     /// @param takesOne whether the first batch or envelope is taken even if it is larger
@@ -134,7 +134,8 @@ final class FetchedRecords implements BaseRecords, Partition.Reader {
 
     /// Copies the batches, and sets the base offset and the leader epoch of each. A batch's
     /// checksum covers neither field. A consumer uses the epoch to detect truncation.
-    void writeTo(ByteBuf target) {
+    @Override
+    public void writeTo(ByteBuf target) {
         for (Piece batch : batches) {
             int start = target.writerIndex();
             target.writeBytes(batch.bytes().duplicate())

@@ -9,10 +9,15 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 /// The bytes of a response, into which Kafka's generated classes write. Not thread-safe.
 record ResponseFrame(ByteBuf bytes) implements Writable {
 
+    /// Records that copy themselves into the frame, without a buffer in between.
+    interface DirectRecords extends BaseRecords {
+        void writeTo(ByteBuf target);
+    }
+
     @Override
     public void writeRecords(BaseRecords records) {
-        if (records instanceof FetchedRecords fetched) {
-            fetched.writeTo(bytes);
+        if (records instanceof DirectRecords direct) {
+            direct.writeTo(bytes);
         } else {
             Writable.super.writeRecords(records);
         }

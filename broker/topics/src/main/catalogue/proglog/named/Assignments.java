@@ -12,6 +12,9 @@ import proglog.named.v1.LogState;
 /// Reads and changes what the catalogue says about the replicas of a log.
 final class Assignments {
 
+    /// The replicas of each log, in a cluster with at least this many nodes.
+    static final int REPLICATION_FACTOR = 3;
+
     private Assignments() {}
 
     /// The name of the Raft group of `log`.
@@ -26,6 +29,11 @@ final class Assignments {
 
     static Optional<CopyState> on(LogState log, String node) {
         return log.getCopiesList().stream().filter(copy -> copy.getNode().equals(node)).findAny();
+    }
+
+    /// The replicas of `log` that are not leaving, the preferred leader first.
+    static List<CopyState> staying(LogState log) {
+        return log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).toList();
     }
 
     /// Whether the replica has all that a voter should have, unless it lags.

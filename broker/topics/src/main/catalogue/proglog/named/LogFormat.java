@@ -43,7 +43,7 @@ final class LogFormat {
     /// its format is trusted once the cluster has used `format`, because all nodes read it then.
     static void require(int format, String node, Optional<Integer> reported, CatalogueState all) {
         if (reported.orElse(all.getFormat()) < format) {
-            throw Placement.refusal(
+            throw Rejection.failedPrecondition(
                     node
                             + (reported.isPresent()
                                     ? " is of an earlier version: upgrade all nodes before you use"

@@ -63,13 +63,13 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
     /// How many more replicas should be in sync. During a move, the replica that leaves stands in
     /// for the one that joins.
     int missing() {
-        return Math.max(0, Placement.staying(log).size() - inSync().size());
+        return Math.max(0, Assignments.staying(log).size() - inSync().size());
     }
 
     /// Whether the replica on `node` is in sync, and fewer than three others are.
     boolean reliesOn(String node) {
         List<String> inSync = inSync();
-        return inSync.contains(node) && inSync.size() <= Placement.COPIES;
+        return inSync.contains(node) && inSync.size() <= Assignments.REPLICATION_FACTOR;
     }
 
     /// Whether the replica on `node` is open and has no problem.

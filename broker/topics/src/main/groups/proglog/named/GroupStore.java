@@ -157,10 +157,11 @@ public final class GroupStore {
         deadline.await(raft.barrier());
         Group group = groups().get(reset.getGroup());
         if (group == null) {
-            throw Placement.refusal("there is no consumer group '%s'".formatted(reset.getGroup()));
+            throw Rejection.failedPrecondition(
+                    "there is no consumer group '%s'".formatted(reset.getGroup()));
         }
         if (group.getGeneration().getMembersCount() > 0) {
-            throw Placement.refusal(
+            throw Rejection.failedPrecondition(
                     "the consumer group '%s' has members: stop them, and try again when their sessions have ended"
                             .formatted(group.getName()));
         }

@@ -95,7 +95,7 @@ public final class NamedLogs implements AutoCloseable {
             Authorizer rules,
             Telemetry telemetry,
             Backups backups) {
-        PeerNetwork nodes = parts.add(network.group(NodesService.GROUP), PeerNetwork::close);
+        PeerNetwork nodes = parts.add(network.group(Routes.NODES_GROUP), PeerNetwork::close);
         CatalogueEditor editor = new CatalogueEditor(catalogue, defaultLog.consensus(), nodes);
         NodeStatuses reports =
                 new NodeStatuses(

@@ -1,6 +1,5 @@
 package proglog.named;
 
-import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,9 +33,6 @@ record Placement(
         UnaryOperator<String> zone,
         Predicate<String> isDraining) {
 
-    /// The replication factor, in a cluster with at least this many nodes.
-    static final int COPIES = 3;
-
     /// Returns the new `log` with its founders, which are its initial voters.
     LogState founded(LogState log) {
         return founded(log, 0, 1);
@@ -45,7 +41,7 @@ record Placement(
     /// Chooses the founders of one of `asked` new partitions, of which `placed` have their
     /// founders.
     LogState founded(LogState log, int placed, int asked) {
-        int wanted = Math.min(COPIES, nodes.size());
+        int wanted = Math.min(Assignments.REPLICATION_FACTOR, nodes.size());
         if (withRoom(log).count() < wanted || wanted == 0) {
             nodes.forEach(node -> requireToRead(node.name(), log));
             throw noRoom(log, placed, asked);
@@ -73,7 +69,7 @@ record Placement(
                         .filter(node -> !hasRoom(node, log))
                         .map(node -> "%s on %s".formatted(limit.applyAsInt(node), node))
                         .collect(Collectors.joining(", "));
-        return refusal(
+        return Rejection.failedPrecondition(
                 "%s: max-log-copies limits the replicas to %s; %sdelete a log, add nodes, or raise max-log-copies (up to 999) and restart the nodes"
                         .formatted(
                                 asked == 1
@@ -86,7 +82,7 @@ record Placement(
     /// `log` with one more replica, if it has too few and a node is free. A node that has returned
     /// keeps the replica that it was giving up.
     LogState toppedUp(LogState log) {
-        if (staying(log).size() >= COPIES) {
+        if (Assignments.staying(log).size() >= Assignments.REPLICATION_FACTOR) {
             return log;
         }
         Optional<String> back = leaving(log).filter(isUp).findFirst();
@@ -104,7 +100,7 @@ record Placement(
     /// replica is dropped if the cluster has become too small.
     LogState vacated(LogState log, Predicate<String> isGone) {
         LogState after = log;
-        for (CopyState copy : staying(log)) {
+        for (CopyState copy : Assignments.staying(log)) {
             if (isGone.test(copy.getNode())) {
                 LogState left = left(after, copy.getNode());
                 Optional<String> target = successor(after, copy.getNode(), isGone.negate());
@@ -127,7 +123,7 @@ record Placement(
 
     // Whether each remaining node has a replica, and one of those can lead.
     private boolean isEnough(LogState log, Predicate<String> isGone) {
-        List<CopyState> staying = staying(log);
+        List<CopyState> staying = Assignments.staying(log);
         return nodes.stream()
                         .map(ClusterNode::name)
                         .filter(isGone.negate())
@@ -160,7 +156,7 @@ record Placement(
         if (isEnough(left, node -> !isMember(node))) {
             return withBestLeader(left);
         }
-        throw refusal(
+        throw Rejection.failedPrecondition(
                 ("no other node is up and has room for a replica of '%s': add a node first, raise"
                                 + " max-log-copies, or shrink the cluster by stopping %s with"
                                 + " leave-on-stop")
@@ -171,18 +167,13 @@ record Placement(
     private LogState redirected(LogState log, String to) {
         boolean isFree =
                 to.isEmpty() ? firstUp(log).isPresent() : Assignments.on(log, to).isEmpty();
-        return staying(log).stream()
+        return Assignments.staying(log).stream()
                 .filter(copy -> isFree && !Assignments.votes(copy))
                 .map(CopyState::getNode)
                 .filter(target -> !to.isEmpty() || !isUp.test(target))
                 .min(Comparator.comparing(isUp::test))
                 .map(target -> moved(log, target, to))
                 .orElse(log);
-    }
-
-    /// The replicas of `log` that are not leaving, the preferred leader first.
-    static List<CopyState> staying(LogState log) {
-        return log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).toList();
     }
 
     // The nodes whose replicas are leaving, voters first.
@@ -213,7 +204,7 @@ record Placement(
         }
         requireToRead(node, log);
         if (!hasRoom(node, log)) {
-            throw refusal(
+            throw Rejection.failedPrecondition(
                     ("%s has %s replicas, the maximum that its max-log-copies allows: raise that"
                                     + " setting, or choose another node")
                             .formatted(node, copies(node)));
@@ -266,7 +257,7 @@ record Placement(
 
     private long copiesInZoneOf(String node, LogState log) {
         String own = zone.apply(node);
-        return staying(log).stream()
+        return Assignments.staying(log).stream()
                 .filter(copy -> !own.isEmpty() && own.equals(zone.apply(copy.getNode())))
                 .count();
     }
@@ -290,7 +281,7 @@ record Placement(
 
     private void requireToRead(String node, LogState log) {
         if (!reads(node, log)) {
-            throw refusal(
+            throw Rejection.failedPrecondition(
                     "%s is too old for the settings of '%s': upgrade it"
                             .formatted(node, log.getName()));
         }
@@ -306,10 +297,5 @@ record Placement(
         return all.getLogsMap().values().stream()
                 .filter(log -> Assignments.on(log, node).isPresent())
                 .count();
-    }
-
-    /// The failure of a valid request that this cluster cannot satisfy.
-    static RuntimeException refusal(String reason) {
-        return Status.FAILED_PRECONDITION.withDescription(reason).asRuntimeException();
     }
 }

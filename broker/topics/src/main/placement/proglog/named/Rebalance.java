@@ -37,8 +37,8 @@ final class Rebalance {
         this.logs = reports.of(placement.all().getLogsMap().values());
         List<BalancePlan.Node> nodes = nodes().stream().map(this::node).toList();
         long remaining = nodes.stream().filter(node -> !without.contains(node.name())).count();
-        if (!without.isEmpty() && remaining < Placement.COPIES) {
-            throw Placement.refusal(
+        if (!without.isEmpty() && remaining < Assignments.REPLICATION_FACTOR) {
+            throw Rejection.failedPrecondition(
                     "only %s of the nodes would remain, and a partition has three replicas: add a node first, or shrink the cluster with leave-on-stop"
                             .formatted(remaining));
         }
@@ -53,7 +53,7 @@ final class Rebalance {
         plan.replicas()
                 .forEach((log, planned) -> {
                     if (planned.stream().anyMatch(without::contains)) {
-                        throw Placement.refusal(
+                        throw Rejection.failedPrecondition(
                                 "the remaining nodes have no room for '%s': add a node, free their disks, or raise their max-log-copies"
                                         .formatted(log));
                     }
@@ -71,7 +71,7 @@ final class Rebalance {
         Optional<NodeReport> report = reports.report(name).filter(said -> !said.getIsStopping());
         // The leader of an earlier version would not wait until a new replica is in sync.
         if (report.filter(said -> !said.hasSpareBytes()).isPresent()) {
-            throw Placement.refusal(
+            throw Rejection.failedPrecondition(
                     "%s is of an earlier version: upgrade all nodes first".formatted(name));
         }
         String zone = placement.zone().apply(name);
@@ -80,7 +80,7 @@ final class Rebalance {
         }
         NodeReport said =
                 report.orElseThrow(() ->
-                        Placement.refusal(
+                        Rejection.failedPrecondition(
                                 "%1$s is down: start it, or give up its replicas with --without %1$s"
                                         .formatted(name)));
         long arriving =
@@ -102,7 +102,7 @@ final class Rebalance {
     }
 
     private List<String> staying(LogInfo log) {
-        return Placement.staying(state(log.getName())).stream().map(CopyState::getNode).toList();
+        return Assignments.staying(state(log.getName())).stream().map(CopyState::getNode).toList();
     }
 
     private static Stream<CopyInfo> joining(LogInfo log) {

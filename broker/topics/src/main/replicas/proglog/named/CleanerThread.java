@@ -110,7 +110,8 @@ final class CleanerThread {
                 pause.toSeconds(),
                 failure.toString());
         if (failure instanceof CorruptLogException corruption
-                && routes.node().reports().replicas(log).inSync().size() >= Placement.COPIES) {
+                && routes.node().reports().replicas(log).inSync().size()
+                        >= Assignments.REPLICATION_FACTOR) {
             replica.fail(corruption); // the other replicas replace its files
         }
     }

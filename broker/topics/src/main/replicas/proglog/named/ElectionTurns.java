@@ -60,7 +60,7 @@ final class ElectionTurns {
         waitedNanos += (long) ((nanos - counted) * ((double) TURN_NANOS / turnNanos));
         // Each round takes longer, because an election on a busy machine may need more than one
         // turn.
-        long round = (long) Placement.COPIES * elections * (elections + 1) / 2;
+        long round = (long) Assignments.REPLICATION_FACTOR * elections * (elections + 1) / 2;
         long turn = place * (elections + 1L) + round;
         boolean isDue =
                 waitedNanos >= turn * TURN_NANOS

@@ -124,7 +124,7 @@ final class Readiness {
     private Optional<String> awaitedTopUp(CatalogueState all, LogState log) {
         boolean isDue =
                 !hasPassed
-                        && log.getCopiesCount() < Placement.COPIES
+                        && log.getCopiesCount() < Assignments.REPLICATION_FACTOR
                         && node.placement(all).hasRoom(node.name(), log)
                         && log.getCopiesList().stream()
                                 .noneMatch(copy -> reports.isDown(copy.getNode()));
@@ -157,7 +157,7 @@ final class Readiness {
 
     // In a cluster of one or two, every log depends on every node.
     private boolean dependsOnThisNode(ReplicaSet replicas) {
-        return replicas.log().getCopiesCount() >= Placement.COPIES
+        return replicas.log().getCopiesCount() >= Assignments.REPLICATION_FACTOR
                 && replicas.hasLeader()
                 && !replicas.hasMajorityWithout(node.name());
     }

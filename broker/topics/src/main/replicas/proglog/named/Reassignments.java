@@ -94,7 +94,7 @@ final class Reassignments {
     /// @param isForGood whether it gives up all, and not only those that a log's majority needs
     void leave(boolean isForGood) {
         if (!node.catalogue().isInUse()
-                || (!isForGood && reports.nodes().size() <= Placement.COPIES)) {
+                || (!isForGood && reports.nodes().size() <= Assignments.REPLICATION_FACTOR)) {
             return;
         }
         Deadline deadline = Deadline.after(LEAVE);

@@ -289,7 +289,7 @@ final class ReplicaLifecycle {
     // these files may be the only files with some record.
     private void repair(LogState log, CorruptLogException damage) throws IOException {
         LogFormat.requireKnown(damage);
-        if (log.getCopiesCount() < Placement.COPIES
+        if (log.getCopiesCount() < Assignments.REPLICATION_FACTOR
                 || node.reports()
                         .leader(log)
                         .filter(leader -> !leader.name().equals(node.name()))

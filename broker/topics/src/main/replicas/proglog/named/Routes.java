@@ -21,6 +21,9 @@ import proglog.v1.GetServersResponse;
 /// Finds a log, and the replica that should serve it. Thread-safe.
 record Routes(ReplicaContext node, Reconciler reconciler) {
 
+    /// The group of the node's network on which the nodes serve each other's requests.
+    static final String NODES_GROUP = "logs";
+
     private static final long TERMS_OF_A_GENERATION = 1L << 40;
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration CONFIRMATION = Duration.ofSeconds(4); // half of it is waited for
@@ -131,7 +134,7 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                 return Map.of();
             }
             try {
-                return NodesGrpc.newBlockingStub(to(groups.get(), NodesService.GROUP))
+                return NodesGrpc.newBlockingStub(to(groups.get(), NODES_GROUP))
                         .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
                         .listGroupPositions(log)
                         .getPositionsMap();

@@ -167,13 +167,13 @@ final class Administration extends LogsGrpc.LogsImplBase {
                         .filter(name -> node.reports().open(log, name).isPresent())
                         .toList();
         if (left.size() != 1) {
-            throw Placement.refusal(
+            throw Rejection.failedPrecondition(
                     ("%s replicas of '%s' are up; only a log with one replica and no leader can"
                                     + " be recovered")
                             .formatted(left.size(), log.getName()));
         }
         if (routes.leader(log).isPresent()) {
-            throw Placement.refusal(
+            throw Rejection.failedPrecondition(
                     ("'%s' still has a leader, so it cannot be recovered; if its other replicas"
                                     + " have just failed, try again in a few seconds")
                             .formatted(log.getName()));

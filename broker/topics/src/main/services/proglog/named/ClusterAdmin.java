@@ -70,7 +70,7 @@ public final class ClusterAdmin {
                         .describeQuorum(QuorumRequest.getDefaultInstance());
             } catch (StatusRuntimeException failure) {
                 if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                    throw Placement.refusal(
+                    throw Rejection.failedPrecondition(
                             "the leader %s runs an earlier version: upgrade it, or use proglog servers"
                                     .formatted(leader.name()));
                 }

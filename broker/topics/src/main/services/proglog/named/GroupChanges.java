@@ -38,7 +38,8 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
                 routes.node()
                         .catalogue()
                         .find(LogNames.GROUPS)
-                        .orElseThrow(() -> Placement.refusal("the cluster has no consumer groups"));
+                        .orElseThrow(() ->
+                                Rejection.failedPrecondition("the cluster has no consumer groups"));
         send(groups, coordinator -> coordinator.resetGroup(reset));
         return ResetGroupResponse.getDefaultInstance();
     }
@@ -74,11 +75,11 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
         try {
             var _ =
                     call.apply(
-                            NodesGrpc.newBlockingStub(routes.to(groups, NodesService.GROUP))
+                            NodesGrpc.newBlockingStub(routes.to(groups, Routes.NODES_GROUP))
                                     .withDeadlineAfter(CatalogueEditor.PATIENCE));
         } catch (StatusRuntimeException failure) {
             throw failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? Placement.refusal(
+                    ? Rejection.failedPrecondition(
                             "the coordinator of the groups is of an earlier version: upgrade it, or"
                                     + " use kafka-consumer-groups")
                     : failure;

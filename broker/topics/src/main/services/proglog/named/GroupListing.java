@@ -84,12 +84,12 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
 
     private GroupPage read(LogState store, GroupQuery query, Deadline deadline) {
         try {
-            return NodesGrpc.newBlockingStub(routes.to(store, NodesService.GROUP))
+            return NodesGrpc.newBlockingStub(routes.to(store, Routes.NODES_GROUP))
                     .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
                     .readGroups(query);
         } catch (StatusRuntimeException failure) {
             if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw Placement.refusal(
+                throw Rejection.failedPrecondition(
                         "the group coordinator runs an earlier version: upgrade it, or use"
                                 + " kafka-consumer-groups");
             }

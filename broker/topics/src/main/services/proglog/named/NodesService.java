@@ -24,9 +24,6 @@ import proglog.named.v1.ReportRequest;
 /// Serves the other nodes' requests about named logs. Thread-safe.
 final class NodesService extends NodesGrpc.NodesImplBase {
 
-    /// The group of the node's network on which it is served.
-    static final String GROUP = "logs";
-
     private final Routes routes;
     private final DefaultLogService defaultLog;
 

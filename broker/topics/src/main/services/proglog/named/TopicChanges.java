@@ -34,7 +34,8 @@ record TopicChanges(Routes routes) {
     /// Makes the creation, and returns the partitions that it asks for.
     List<LogState> create(TopicCreation asked, Deadline deadline) {
         if (!arePossible()) {
-            throw Placement.refusal("only a cluster with the engine jraft has named logs");
+            throw Rejection.failedPrecondition(
+                    "only a cluster with the engine jraft has named logs");
         }
         boolean existed = routes.node().editor().current(deadline).containsLogs(asked.topic());
         requireAllUpgraded();
@@ -64,7 +65,7 @@ record TopicChanges(Routes routes) {
                 .askAll()
                 .forEach((name, answer) -> {
                     if (answer.status().getCode() == Status.Code.UNIMPLEMENTED) {
-                        throw Placement.refusal(
+                        throw Rejection.failedPrecondition(
                                 "%s is of an earlier version, or still starting: upgrade all nodes first"
                                         .formatted(name));
                     }
@@ -74,7 +75,7 @@ record TopicChanges(Routes routes) {
                                         .formatted(name));
                     }
                     if (answer.report().isEmpty()) {
-                        throw Placement.refusal(
+                        throw Rejection.failedPrecondition(
                                 "%s does not say whether it is upgraded: until the cluster has had a named log, all nodes must be up for this"
                                         .formatted(name));
                     }

@@ -83,7 +83,12 @@ class ServerOptions implements LogConnection.Options {
         }
         return new Target(
                 target,
-                isOurs ? certs.or(() -> Optional.of(context.cluster().certificates())) : certs,
+                isOurs
+                        ? certs.or(() ->
+                                Optional.of(
+                                        new ClusterDirectory(context.clusterDirectory())
+                                                .certificates()))
+                        : certs,
                 name);
     }
 
@@ -94,7 +99,7 @@ class ServerOptions implements LogConnection.Options {
 
     // If one node is running there is a cluster, even if it has no leader now.
     private List<LocalNode> running() throws IOException {
-        List<LocalNode> all = context.cluster().nodes();
+        List<LocalNode> all = new ClusterDirectory(context.clusterDirectory()).nodes();
         return RunningNode.findAll(all).isEmpty() ? List.of() : all;
     }
 

@@ -320,7 +320,9 @@ final class DevCommand implements Callable<Integer> {
                 isUsual
                         && misleading.isEmpty()
                         && addresses.local(rpc).host().equals(LocalNode.HOST)
-                        && RunningNode.findAll(context.cluster().nodes()).isEmpty();
+                        && RunningNode.findAll(
+                                        new ClusterDirectory(context.clusterDirectory()).nodes())
+                                .isEmpty();
         PrintWriter out = spec.commandLine().getOut();
         listeners.forEach(listener -> out.println("Kafka     " + addresses.shown(listener)));
         out.println("console   http://" + addresses.local(rpc + ADMIN_OFFSET));

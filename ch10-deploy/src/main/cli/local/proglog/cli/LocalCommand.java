@@ -24,7 +24,7 @@ abstract class LocalCommand implements Callable<Integer> {
     }
 
     ClusterDirectory directory() {
-        return context.cluster();
+        return new ClusterDirectory(context.clusterDirectory());
     }
 
     PrintWriter out() {

@@ -138,7 +138,7 @@ final class UpCommand extends LocalCommand {
             }
             return new ClusterPlan(
                     nodes.orElse(ClusterPlan.DEFAULT_NODES),
-                    port.orElse(ClusterPlan.DEFAULT_PORT),
+                    port.orElse(CommandContext.DEFAULT_PORT),
                     engine.orElse(EngineKind.JRAFT),
                     settings);
         }

@@ -41,7 +41,6 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                     Setting.TRACE_PRODUCE);
 
     static final int DEFAULT_NODES = 3;
-    static final int DEFAULT_PORT = 8400;
     private static final int MAX_NODES = 9;
 
     /// Rejects invalid sizes and ports.

@@ -12,6 +12,8 @@ import proglog.grpc.Terminal;
 /// @param terminal input and output for records
 record CommandContext(Map<String, String> environment, Terminal terminal) {
 
+    static final int DEFAULT_PORT = 8400;
+
     /// The context of this process.
     static CommandContext system() {
         return new CommandContext(System.getenv(), Terminal.system());
@@ -27,7 +29,7 @@ record CommandContext(Map<String, String> environment, Terminal terminal) {
         return variable("PROGLOG_PORT")
                 .filter(port -> port.matches("\\d{1,5}")) // Kubernetes may have set it to a URL
                 .map(Integer::parseInt)
-                .orElse(ClusterPlan.DEFAULT_PORT);
+                .orElse(DEFAULT_PORT);
     }
 
     /// The project's directory, set by the launcher.
@@ -41,12 +43,11 @@ record CommandContext(Map<String, String> environment, Terminal terminal) {
     }
 
     /// The directory of the local cluster; it may not exist.
-    ClusterDirectory cluster() {
-        return new ClusterDirectory(
-                variable(Configuration.CLUSTER_DIR)
-                        .map(Path::of)
-                        .orElseGet(() -> home().resolve("target").resolve("cluster"))
-                        .toAbsolutePath()
-                        .normalize());
+    Path clusterDirectory() {
+        return variable(Configuration.CLUSTER_DIR)
+                .map(Path::of)
+                .orElseGet(() -> home().resolve("target").resolve("cluster"))
+                .toAbsolutePath()
+                .normalize();
     }
 }

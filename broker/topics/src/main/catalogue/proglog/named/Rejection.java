@@ -1,5 +1,6 @@
 package proglog.named;
 
+import io.grpc.Status;
 import proglog.grpc.RejectedException;
 
 /// A reason for which a leader rejects a batch. Nodes of an earlier version send and match only the
@@ -8,6 +9,11 @@ record Rejection(String code, String text) {
 
     static final Rejection UNEXPECTED_END =
             new Rejection("UNEXPECTED_END", "the log may not end there");
+
+    /// The failure of a valid request that this cluster cannot satisfy.
+    static RuntimeException failedPrecondition(String reason) {
+        return Status.FAILED_PRECONDITION.withDescription(reason).asRuntimeException();
+    }
 
     RejectedException exception() {
         return new RejectedException(code, text);
