@@ -12,8 +12,8 @@
   </parent>
 
   <artifactId>ch10-kafka</artifactId>
-  <name>Proglog 10: Kafka's protocol</name>
-  <description>A port on which Kafka's clients and tools use the named logs.</description>
+  <name>Proglog broker: Kafka's protocol</name>
+  <description>A port on which Kafka's clients and tools use the topics.</description>
 
   <properties>
     <tests.host>ch10-deploy</tests.host>

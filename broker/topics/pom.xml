@@ -12,12 +12,12 @@
   </parent>
 
   <artifactId>ch10-logs</artifactId>
-  <name>Proglog 10: named logs</name>
-  <description>Further logs in a cluster, each a Raft group with three copies.</description>
+  <name>Proglog broker: topics</name>
+  <description>Topics, whose partitions are Raft groups of three replicas.</description>
 
   <properties>
     <tests.host>ch10-deploy</tests.host>
-    <pit.classes>*.ActiveProducer,*.BatchTable,*.Catalogue,*.CatchUp,*.ElectionTurns,*.History,*.KafkaBatch,*.LogNames,*.Placement,*.ReplicaSet,*.Sequences,*.Sequences$*,*.TimeIndex,*.VoterStep</pit.classes>
+    <pit.classes>*.ActiveProducer,*.BatchTable,*.Catalogue,*.CatchUp,*.ElectionTurns,*.History,*.KafkaBatch,*.PartitionNames,*.Placement,*.ReplicaSet,*.Sequences,*.Sequences$*,*.TimeIndex,*.VoterStep</pit.classes>
     <pit.score>85</pit.score>
     <pit.excludedTests>*CompactionModelTest,*CleanerTest,*ReconcilerTest,*ReplicaLifecycleTest</pit.excludedTests>
   </properties>

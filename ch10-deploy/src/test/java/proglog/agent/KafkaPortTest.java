@@ -421,7 +421,7 @@ final class KafkaPortTest {
         assertThatThrownBy(() -> root.logs().delete("orders:1"))
                 .hasMessageContaining("deleted with 'orders'");
         assertThatThrownBy(() -> root.logs().create("orders:4"))
-                .hasMessageContaining("no log 'orders:3'");
+                .hasMessageContaining("no partition 'orders:3'");
 
         root.logs().delete("orders");
         assertThat(root.logs().list().getLogsList())

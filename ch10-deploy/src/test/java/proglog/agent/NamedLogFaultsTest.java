@@ -77,7 +77,7 @@ final class NamedLogFaultsTest {
                             now ->
                                     TestLogs.copy(now, "b")
                                                     .getProblem()
-                                                    .contains("waits for the log's leader")
+                                                    .contains("waits for the partition's leader")
                                             && TestLogs.copy(now, "c").getProblem().isEmpty());
             assertThat(fenced.getLeader()).isEmpty();
             assertThat(TestLogs.directory(agents, "b", info).toFile().list())

@@ -195,10 +195,10 @@ final class NamedLogsTest {
                 .withMessageContaining("already");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> root.logs().create("../x"))
-                .withMessageContaining("not a valid log name");
+                .withMessageContaining("not a valid topic name");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> root.log("more"))
-                .withMessageContaining("no log 'more'");
+                .withMessageContaining("no topic 'more'");
         Background.until(() ->
                 root.logs().list().getLogsList().stream()
                         .map(LogInfo::getLeader)
@@ -537,7 +537,7 @@ final class NamedLogsTest {
                             AgentGrpc.newBlockingStub(channel)
                                     .backup(BackupRequest.getDefaultInstance())
                                     .next())
-                    .hasMessageContaining("has named logs");
+                    .hasMessageContaining("has topics");
         } finally {
             channel.shutdownNow();
         }

@@ -51,7 +51,7 @@ final class ReadinessTest {
             agents.launch("a");
 
             assertThat(agents.admin("a", "/health/ready").body())
-                    .contains("this node has not loaded the list of named logs yet");
+                    .contains("this node has not loaded the catalogue yet");
             assertThat(agents.admin("a", "/console/logs").body()).contains("\"isKnown\":false");
             try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {
                 assertThatIOException()

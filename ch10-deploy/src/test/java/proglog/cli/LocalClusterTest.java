@@ -200,7 +200,7 @@ final class LocalClusterTest {
     }
 
     private static void keepsKeysInANamedLog(TestCli cli) {
-        assertThat(cli.run("consume", "--log", "orders").printed()).contains("log create orders");
+        assertThat(cli.run("consume", "--log", "orders").printed()).contains("topic create orders");
         assertThat(cli.run("log", "create", "orders", "--retain-age", "1 week").printed())
                 .contains("records for 7d", "leader");
         var lines =

@@ -236,7 +236,7 @@ final class NamedLogCommandsTest {
         assertThat(lines("topic create --topic whole -p 2 -r 1 -c cleanup.policy=compact"))
                 .containsExactly("created whole with 2 partitions");
         lines("topic create whole --if-not-exists");
-        assertFails("topic trim whole -o end --yes", 2, "partition 0 of whole: the log keeps");
+        assertFails("topic trim whole -o end --yes", 2, "partition 0 of whole: the topic keeps");
         assertThat(
                         lines(
                                 "topic alter-config whole --add-config"

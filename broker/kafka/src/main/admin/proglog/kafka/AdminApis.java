@@ -23,7 +23,7 @@ record AdminApis(ClusterApi cluster, ReplicasApi replicas, ProducersApi producer
         this(new ClusterApi(topics, clusterId), new ReplicasApi(topics), new ProducersApi(topics));
     }
 
-    ApiMessage answer(AbstractRequest body, Caller caller) {
+    ApiMessage response(AbstractRequest body, Caller caller) {
         return switch (body.data()) {
             case DescribeAclsRequestData _ ->
                     AclsApi.describe(((DescribeAclsRequest) body).filter(), caller);

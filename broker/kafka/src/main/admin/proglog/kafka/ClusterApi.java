@@ -94,9 +94,10 @@ record ClusterApi(Topics topics, String clusterId) {
 
     private Optional<DescribeLogDirsPartition> replica(String topic, int index) {
         ClusterAdmin admin = topics.admin();
-        Optional<LogState> log = topics.partition(topic, index);
-        long end = log.map(admin::leaderEnd).orElse(0L);
-        return log.flatMap(admin::replica)
+        Optional<LogState> partition = topics.partition(topic, index);
+        long end = partition.map(admin::leaderEnd).orElse(0L);
+        return partition
+                .flatMap(admin::replica)
                 .map(replica ->
                         new DescribeLogDirsPartition()
                                 .setPartitionIndex(index)

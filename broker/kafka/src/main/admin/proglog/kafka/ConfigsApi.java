@@ -32,7 +32,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
     private record Resource(byte type, String name) {}
 
     DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
-        DescribeConfigsResponseData answer = new DescribeConfigsResponseData();
+        DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         for (DescribeConfigsResource asked : request.resources().stream().distinct().toList()) {
             DescribeConfigsResult result =
                     new DescribeConfigsResult()
@@ -41,12 +41,12 @@ record ConfigsApi(Topics topics, int autoCreated) {
             ApiError error =
                     KafkaErrors.ofTopic(
                             () -> describe(asked, request.includeSynonyms(), caller, result));
-            answer.results()
+            response.results()
                     .add(
                             result.setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
-        return answer;
+        return response;
     }
 
     private void describe(
@@ -74,7 +74,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
 
     /// The older request, after which what it does not name has its default.
     AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
-        AlterConfigsResponseData answer = new AlterConfigsResponseData();
+        AlterConfigsResponseData response = new AlterConfigsResponseData();
         var repeats =
                 new Repeats<>(
                         "resource",
@@ -99,7 +99,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
                                 chosen.clear();
                                 TopicConfig.alter(chosen, settings, all);
                             });
-            answer.responses()
+            response.responses()
                     .add(
                             new AlterConfigsResponseData.AlterConfigsResourceResponse()
                                     .setResourceType(asked.resourceType())
@@ -107,12 +107,12 @@ record ConfigsApi(Topics topics, int autoCreated) {
                                     .setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
-        return answer;
+        return response;
     }
 
     IncrementalAlterConfigsResponseData alter(
             IncrementalAlterConfigsRequestData request, Caller caller) {
-        IncrementalAlterConfigsResponseData answer = new IncrementalAlterConfigsResponseData();
+        IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
         var repeats =
                 new Repeats<>(
                         "resource",
@@ -126,7 +126,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
                             request.validateOnly(),
                             caller,
                             (chosen, all) -> TopicConfig.alter(chosen, asked.configs(), all));
-            answer.responses()
+            response.responses()
                     .add(
                             new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
                                     .setResourceType(asked.resourceType())
@@ -134,7 +134,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
                                     .setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
-        return answer;
+        return response;
     }
 
     private ApiError change(

@@ -67,16 +67,16 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
         boolean mayCreate = isCurrent && request.allowAutoTopicCreation() && !request.isAllTopics();
         awaitFirstLeaders(asked, caller);
         Brokers brokers = new Brokers(topics.brokers());
-        MetadataResponseData answer =
+        MetadataResponseData response =
                 new MetadataResponseData()
                         .setClusterId(clusterId)
                         .setControllerId(brokers.id(topics.self()));
         if (request.data().includeClusterAuthorizedOperations()) {
-            answer.setClusterAuthorizedOperations(Operations.onCluster(caller));
+            response.setClusterAuthorizedOperations(Operations.onCluster(caller));
         }
         for (Topics.Broker broker : brokers.listed()) {
             HostPort address = HostPort.parse(broker.address());
-            answer.brokers()
+            response.brokers()
                     .add(
                             new MetadataResponseBroker()
                                     .setNodeId(brokers.id(broker.name()))
@@ -100,10 +100,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
             }
             // A list of all topics leaves out one that has been deleted meanwhile.
             if (!request.isAllTopics() || described.errorCode() == Errors.NONE.code()) {
-                answer.topics().add(described);
+                response.topics().add(described);
             }
         }
-        return answer;
+        return response;
     }
 
     // In Kafka a partition has a leader from its creation on. Some clients reject a whole response
@@ -115,8 +115,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                         .map(this::name)
                         .flatMap(topic ->
                                 topics.partitions(topic).stream()
-                                        .filter(log ->
-                                                Math.abs(now - log.getCreatedMillis())
+                                        .filter(partition ->
+                                                Math.abs(now - partition.getCreatedMillis())
                                                                 < ELECTION.toMillis()
                                                         && caller.sees(topic)))
                         .toList();
@@ -126,7 +126,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                 POLL_PERIOD,
                                 () ->
                                         young.stream()
-                                                .allMatch(log -> topics.leader(log).isPresent()));
+                                                .allMatch(partition ->
+                                                        topics.leader(partition).isPresent()));
     }
 
     // Without what does not count, so that no topic is described many times.
@@ -166,11 +167,11 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 KafkaErrors.ofTopic(() -> {
                     try {
                         topics.createOnFirstUse(topic, autoCreated);
-                    } catch (StatusRuntimeException refusal) {
-                        if (refusal.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+                    } catch (StatusRuntimeException rejection) {
+                        if (rejection.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                             throw Errors.POLICY_VIOLATION.exception(
                                     NOT_CREATED.formatted(
-                                            topic, refusal.getStatus().getDescription()));
+                                            topic, rejection.getStatus().getDescription()));
                         }
                     }
                 });
@@ -205,39 +206,38 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                     if (!isUsable || (!isCurrent && topics.partitions(name).isEmpty())) {
                         throw Errors.LEADER_NOT_AVAILABLE.exception();
                     }
-                    List<LogState> logs = KafkaErrors.partitions(topics, name);
-                    topic.setName(name).setTopicId(id(logs));
-                    logs.forEach(log ->
+                    List<LogState> partitions = KafkaErrors.partitions(topics, name);
+                    topic.setName(name).setTopicId(id(partitions));
+                    partitions.forEach(partition ->
                             topic.partitions()
                                     .add(
-                                            describe(log, brokers)
+                                            describe(partition, brokers)
                                                     .setPartitionIndex(topic.partitions().size())));
                 });
         return topic.setErrorCode(error.error().code());
     }
 
-    private MetadataResponsePartition describe(LogState log, Brokers brokers) {
-        List<String> copies = log.getCopiesList().stream().map(CopyState::getNode).toList();
-        MetadataResponsePartition partition =
+    private MetadataResponsePartition describe(LogState partition, Brokers brokers) {
+        List<String> replicas = partition.getCopiesList().stream().map(CopyState::getNode).toList();
+        MetadataResponsePartition result =
                 new MetadataResponsePartition()
-                        .setReplicaNodes(copies.stream().map(brokers::id).toList())
-                        .setIsrNodes(topics.inSync(log).stream().map(brokers::id).toList())
+                        .setReplicaNodes(replicas.stream().map(brokers::id).toList())
+                        .setIsrNodes(topics.inSync(partition).stream().map(brokers::id).toList())
                         .setOfflineReplicas(
-                                copies.stream()
+                                replicas.stream()
                                         .filter(node -> brokers.address(node).isEmpty())
                                         .map(brokers::id)
                                         .toList());
         Optional<Topics.Leader> leader =
-                topics.leader(log).filter(one -> brokers.address(one.name()).isPresent());
+                topics.leader(partition).filter(one -> brokers.address(one.name()).isPresent());
         return leader.isPresent()
-                ? partition
-                        .setLeaderId(brokers.id(leader.get().name()))
+                ? result.setLeaderId(brokers.id(leader.get().name()))
                         .setLeaderEpoch((int) leader.get().term())
-                : partition.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
+                : result.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
     }
 
     FindCoordinatorResponseData findCoordinator(FindCoordinatorRequestData request, Caller caller) {
-        FindCoordinatorResponseData answer =
+        FindCoordinatorResponseData response =
                 new FindCoordinatorResponseData().setNodeId(-1).setPort(-1);
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
@@ -255,12 +255,12 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                     .orElseThrow(() ->
                                             Errors.COORDINATOR_NOT_AVAILABLE.exception(
                                                     node + " has no kafka-port"));
-                    answer.setNodeId(brokers.id(node))
+                    response.setNodeId(brokers.id(node))
                             .setHost(address.host())
                             .setPort(address.port());
                 });
         boolean isFinal = error.isSuccess() || error.exception() instanceof AuthorizationException;
-        return answer.setErrorCode(
+        return response.setErrorCode(
                         (isFinal ? error.error() : Errors.COORDINATOR_NOT_AVAILABLE).code())
                 .setErrorMessage(error.message());
     }

@@ -41,10 +41,11 @@ record PartitionSelection(Optional<Map<String, Set<Integer>>> named) {
         }
         Map<String, Set<Integer>> all = new LinkedHashMap<>();
         topics.all()
-                .forEach((topic, logs) ->
+                .forEach((topic, partitions) ->
                         all.put(
                                 topic,
-                                new TreeSet<>(IntStream.range(0, logs.size()).boxed().toList())));
+                                new TreeSet<>(
+                                        IntStream.range(0, partitions.size()).boxed().toList())));
         all.keySet().removeIf(topic -> !caller.sees(topic));
         return all;
     }

@@ -26,11 +26,11 @@ record ReplicasApi(Topics topics) {
 
     private static final Duration POLL_PERIOD = Duration.ofMillis(20);
 
-    private record Election(LogState log, ElectLeadersResponseData.PartitionResult result) {}
+    private record Election(LogState partition, ElectLeadersResponseData.PartitionResult result) {}
 
     /// Starts all elections, and then waits for them together.
     ElectLeadersResponseData elect(ElectLeadersRequestData request, Caller caller) {
-        caller.requireAnyRight();
+        caller.requireAnyPermission();
         boolean isUnclean = request.electionType() == ElectionType.UNCLEAN.value;
         if (!isUnclean && request.electionType() != ElectionType.PREFERRED.value) {
             throw Errors.INVALID_REQUEST.exception(
@@ -68,9 +68,9 @@ record ReplicasApi(Topics topics) {
     }
 
     private LogState start(String topic, int index, boolean isUnclean) {
-        LogState log =
+        LogState partition =
                 topics.partition(topic, index).orElseThrow(() -> KafkaErrors.unknown(topics));
-        if (isUnclean ? topics.leader(log).isPresent() : hasPreferredLeader(log)) {
+        if (isUnclean ? topics.leader(partition).isPresent() : hasPreferredLeader(partition)) {
             throw Errors.ELECTION_NOT_NEEDED.exception();
         }
         if (isUnclean) {
@@ -78,13 +78,13 @@ record ReplicasApi(Topics topics) {
                     "Proglog has no unclean election: start a majority of the replicas, or accept"
                             + " the loss of records with proglog log recover");
         }
-        if (!topics.inSync(log).contains(preferred(log))) {
+        if (!topics.inSync(partition).contains(preferred(partition))) {
             throw Errors.PREFERRED_LEADER_NOT_AVAILABLE.exception(
                     "the replica on %s is not in sync; see proglog log describe %s"
-                            .formatted(preferred(log), log.getName()));
+                            .formatted(preferred(partition), partition.getName()));
         }
-        topics.admin().electPreferredLeader(log);
-        return log;
+        topics.admin().electPreferredLeader(partition);
+        return partition;
     }
 
     private void await(List<Election> pending, Deadline deadline) {
@@ -92,7 +92,7 @@ record ReplicasApi(Topics topics) {
                 deadline.poll(
                         POLL_PERIOD,
                         () -> {
-                            pending.removeIf(election -> hasPreferredLeader(election.log()));
+                            pending.removeIf(election -> hasPreferredLeader(election.partition()));
                             return pending.isEmpty();
                         });
         for (Election late : pending) {
@@ -104,13 +104,13 @@ record ReplicasApi(Topics topics) {
         }
     }
 
-    private static String preferred(LogState log) {
-        return log.getCopies(0).getNode();
+    private static String preferred(LogState partition) {
+        return partition.getCopies(0).getNode();
     }
 
-    private boolean hasPreferredLeader(LogState log) {
-        return topics.leader(log)
-                .filter(leader -> leader.name().equals(preferred(log)))
+    private boolean hasPreferredLeader(LogState partition) {
+        return topics.leader(partition)
+                .filter(leader -> leader.name().equals(preferred(partition)))
                 .isPresent();
     }
 
@@ -128,7 +128,7 @@ record ReplicasApi(Topics topics) {
             var ofTopic = new OngoingTopicReassignment().setName(topic.getKey());
             for (int index : topic.getValue()) {
                 topics.partition(topic.getKey(), index)
-                        .flatMap(log -> reassignment(log, brokers))
+                        .flatMap(partition -> reassignment(partition, brokers))
                         .ifPresent(one -> ofTopic.partitions().add(one.setPartitionIndex(index)));
             }
             if (!ofTopic.partitions().isEmpty()) {
@@ -138,10 +138,11 @@ record ReplicasApi(Topics topics) {
         return response;
     }
 
-    /// Returns empty unless a replica of `log` is joining or leaving.
-    static Optional<OngoingPartitionReassignment> reassignment(LogState log, Brokers brokers) {
+    /// Returns empty unless a replica of `partition` is joining or leaving.
+    static Optional<OngoingPartitionReassignment> reassignment(
+            LogState partition, Brokers brokers) {
         var move = new OngoingPartitionReassignment();
-        for (CopyState replica : log.getCopiesList()) {
+        for (CopyState replica : partition.getCopiesList()) {
             int broker = brokers.id(replica.getNode());
             move.replicas().add(broker);
             if (replica.getIsLeaving()) {

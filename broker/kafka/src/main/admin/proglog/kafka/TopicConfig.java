@@ -22,7 +22,7 @@ import proglog.grpc.RejectedException;
 import proglog.named.TopicSetting;
 import proglog.security.LogText;
 
-/// Translates between the settings of a topic and Kafka's messages. The named logs check the
+/// Translates between the settings of a topic and Kafka's messages. The partitions check the
 /// values.
 final class TopicConfig {
 

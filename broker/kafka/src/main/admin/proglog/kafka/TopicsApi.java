@@ -37,7 +37,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
     private static final int NOT_SET = -1;
 
     CreateTopicsResponseData create(CreateTopicsRequestData request, Caller caller) {
-        CreateTopicsResponseData answer = new CreateTopicsResponseData();
+        CreateTopicsResponseData response = new CreateTopicsResponseData();
         Deadline leaders = forLeaders(request.timeoutMs());
         var repeats = new Repeats<>("topic", request.topics().stream().map(CreatableTopic::name));
         for (CreatableTopic topic : request.topics()) {
@@ -48,14 +48,14 @@ record TopicsApi(Topics topics, int usualPartitions) {
                         repeats.requireOnce(topic.name());
                         create(topic, request.validateOnly(), leaders, result);
                     });
-            if (answer.topics().find(topic.name()) == null) {
-                answer.topics()
+            if (response.topics().find(topic.name()) == null) {
+                response.topics()
                         .add(
                                 result.setErrorCode(error.error().code())
                                         .setErrorMessage(error.message()));
             }
         }
-        return answer;
+        return response;
     }
 
     // The response must reach the client before it gives up.
@@ -75,7 +75,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
     // Whether a topic that was created on first use can be adopted is decided later.
     private void requireNew(String topic) {
         topics.refresh(Deadline.never());
-        if (topics.partitions(topic).stream().anyMatch(log -> !log.getIsImplicit())) {
+        if (topics.partitions(topic).stream().anyMatch(partition -> !partition.getIsImplicit())) {
             throw Errors.TOPIC_ALREADY_EXISTS.exception(
                     "there is a topic '%s' already; choose another name, or delete it first"
                             .formatted(topic));
@@ -134,7 +134,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
     }
 
     CreatePartitionsResponseData grow(CreatePartitionsRequestData request, Caller caller) {
-        CreatePartitionsResponseData answer = new CreatePartitionsResponseData();
+        CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         Deadline leaders = forLeaders(request.timeoutMs());
         var repeats =
                 new Repeats<>("topic", request.topics().stream().map(CreatePartitionsTopic::name));
@@ -157,14 +157,14 @@ record TopicsApi(Topics topics, int usualPartitions) {
                     error.is(Errors.TOPIC_ALREADY_EXISTS)
                             ? Errors.INVALID_PARTITIONS
                             : error.error();
-            answer.results()
+            response.results()
                     .add(
                             new CreatePartitionsTopicResult()
                                     .setName(topic.name())
                                     .setErrorCode(code.code())
                                     .setErrorMessage(error.message()));
         }
-        return answer;
+        return response;
     }
 
     /// The present partitions of `topic`, which `caller` may manage.
@@ -175,7 +175,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
     }
 
     DeleteTopicsResponseData delete(DeleteTopicsRequestData request, Caller caller) {
-        DeleteTopicsResponseData answer = new DeleteTopicsResponseData();
+        DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         // Versions before 6 have only the names.
         List<DeleteTopicState> asked = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> asked.add(new DeleteTopicState().setName(name)));
@@ -186,16 +186,17 @@ record TopicsApi(Topics topics, int usualPartitions) {
             ApiError error =
                     KafkaErrors.ofTopic(() -> {
                         repeats.requireOnce(topic);
-                        List<LogState> logs = toDelete(topic, caller);
-                        result.setName(logs.getFirst().getName()).setTopicId(MetadataApi.id(logs));
-                        topics.delete(logs.getFirst());
+                        List<LogState> partitions = toDelete(topic, caller);
+                        result.setName(partitions.getFirst().getName())
+                                .setTopicId(MetadataApi.id(partitions));
+                        topics.delete(partitions.getFirst());
                     });
-            answer.responses()
+            response.responses()
                     .add(
                             result.setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
-        return answer;
+        return response;
     }
 
     private List<LogState> toDelete(DeleteTopicState asked, Caller caller) {
@@ -206,18 +207,18 @@ record TopicsApi(Topics topics, int usualPartitions) {
             return managed(topics, asked.name(), caller);
         }
         topics.refresh(Deadline.never());
-        List<LogState> logs =
+        List<LogState> partitions =
                 topics.all().values().stream()
                         .filter(one -> MetadataApi.id(one).equals(asked.topicId()))
                         .findAny()
                         .orElseThrow(
                                 () -> Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id"));
-        String name = logs.getFirst().getName();
+        String name = partitions.getFirst().getName();
         try {
             caller.requireOnTopic(name, Action.MANAGE);
         } catch (TopicAuthorizationException denied) { // whose message names the topic
             throw caller.sees(name) ? denied : Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }
-        return logs;
+        return partitions;
     }
 }

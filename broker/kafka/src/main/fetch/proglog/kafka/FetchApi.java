@@ -27,7 +27,7 @@ import proglog.security.Action;
 /// @param budget the memory for records that have been read but not yet sent
 record FetchApi(Topics topics, MemoryPool budget) {
 
-    private static final int COPIES = 2; // one as read, and one as sent
+    private static final int REPLICATION_FACTOR = 2; // one as read, and one as sent
     private static final short ZSTD_VERSION = 10;
     private static final int MIN_ROOM = 32 << 10;
     private static final int PARTS_OF_FREE = 8; // a response gets 1/8 of the free memory
@@ -76,13 +76,13 @@ record FetchApi(Topics topics, MemoryPool budget) {
 
         // OFFSET_OUT_OF_RANGE makes a consumer reset its position, and a deposed leader may have a
         // stale end offset. So a majority must confirm the end offset before that error is sent.
-        OffsetRange unread(Partition log) {
-            if (!log.leads()) {
+        OffsetRange unread(Partition partition) {
+            if (!partition.leads()) {
                 throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
             }
-            OffsetRange held = log.offsets();
+            OffsetRange held = partition.offsets();
             if (asked.fetchOffset() > held.next()) {
-                held = OffsetsApi.confirmed(log);
+                held = OffsetsApi.confirmed(partition);
             }
             result.setLogStartOffset(held.first())
                     .setHighWatermark(held.next())
@@ -94,8 +94,8 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
 
         /// Counts the unread bytes of this partition, up to `enough`.
-        void count(Partition log, int enough) {
-            long end = unread(log).next();
+        void count(Partition partition, int enough) {
+            long end = unread(partition).next();
             int most = Math.min(enough, Math.max(1, asked.partitionMaxBytes()));
             if (counted < end && enough == 1) {
                 waiting = 1;
@@ -109,8 +109,8 @@ record FetchApi(Topics topics, MemoryPool budget) {
             }
         }
 
-        void read(Partition log, int room, boolean isFirst) {
-            OffsetRange unread = unread(log);
+        void read(Partition partition, int room, boolean isFirst) {
+            OffsetRange unread = unread(partition);
             int most = Math.min(room, asked.partitionMaxBytes());
             if (!unread.isEmpty() && (room > 0 || isFirst)) {
                 result.setRecords(records(unread, most, isFirst));
@@ -130,18 +130,18 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
     }
 
-    void answer(Request request, FetchRequestData asked, Connection connection) {
+    void respond(Request request, FetchRequestData asked, Connection connection) {
         try (FetchMemory memory = new FetchMemory(BlockPool.SHARED)) {
-            answer(request, asked, connection, memory);
+            respond(request, asked, connection, memory);
         }
     }
 
-    private void answer(
+    private void respond(
             Request request, FetchRequestData asked, Connection connection, FetchMemory memory) {
         FetchResponseData response = new FetchResponseData();
         if (asked.sessionEpoch() > 0) { // it continues a session
             response.setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
-            connection.answer(
+            connection.respond(
                     request, response, request.version(), connection.client().share(budget));
             return;
         }
@@ -162,7 +162,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
         // When memory runs short, responses shrink until they fit into their socket buffers.
         long fair = Math.clamp(budget.free() / PARTS_OF_FREE, MIN_ROOM, Limits.FETCH_BYTES);
         int room = (int) Math.min(Math.clamp(asked.maxBytes(), 0, fair), wanted);
-        connection.answer(
+        connection.respond(
                 request,
                 response,
                 request.version(),
@@ -181,7 +181,9 @@ record FetchApi(Topics topics, MemoryPool budget) {
         for (int bytes = room; ; ) {
             MemoryPool.Share share =
                     connection.take(
-                            connection.client().share(budget), (long) COPIES * bytes, () -> {});
+                            connection.client().share(budget),
+                            (long) REPLICATION_FACTOR * bytes,
+                            () -> {});
             int kept = 0;
             try {
                 int sent = read(fetches, room);
@@ -213,7 +215,8 @@ record FetchApi(Topics topics, MemoryPool budget) {
         try {
             connection.await(
                     () -> {
-                        fetches.forEach(fetch -> fetch.ifOpen(log -> fetch.count(log, enough)));
+                        fetches.forEach(
+                                fetch -> fetch.ifOpen(partition -> fetch.count(partition, enough)));
                         return fetches.stream().anyMatch(fetch -> fetch.partition.isEmpty())
                                 || fetches.stream().mapToLong(fetch -> fetch.waiting).sum()
                                         >= enough;
@@ -230,7 +233,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
         for (PartitionFetch fetch : fetches) {
             int before = sent;
             if (fetch.waiting > 0) {
-                fetch.ifOpen(log -> fetch.read(log, room - before, before == 0));
+                fetch.ifOpen(partition -> fetch.read(partition, room - before, before == 0));
             }
             sent += fetch.result.records().sizeInBytes();
             if (fetch.waiting > 0

@@ -15,7 +15,7 @@ import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.named.Partition;
 
-/// Consecutive batches of one log, collected for a Fetch response. Not thread-safe.
+/// Consecutive batches of one partition, collected for a Fetch response. Not thread-safe.
 ///
 /// A Kafka batch stays in the pooled buffer into which the log read it, until [#writeTo] copies it
 /// into the response. The whole batch is sent, and the consumer skips the records before its

@@ -47,10 +47,10 @@ record OffsetsApi(Topics topics) {
 
     OffsetForLeaderEpochResponseData endOfEpoch(
             OffsetForLeaderEpochRequestData request, Caller caller) {
-        OffsetForLeaderEpochResponseData answer = new OffsetForLeaderEpochResponseData();
+        OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
         for (OffsetForLeaderTopic topic : request.topics()) {
             var ofTopic = new OffsetForLeaderTopicResult().setTopic(topic.topic());
-            answer.topics().add(ofTopic);
+            response.topics().add(ofTopic);
             for (OffsetForLeaderPartition asked : topic.partitions()) {
                 EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
                 ApiError error =
@@ -64,7 +64,7 @@ record OffsetsApi(Topics topics) {
                 ofTopic.partitions().add(result.setErrorCode(error.error().code()));
             }
         }
-        return answer;
+        return response;
     }
 
     private static void endOfEpoch(
@@ -79,7 +79,7 @@ record OffsetsApi(Topics topics) {
     }
 
     ListOffsetsResponseData list(ListOffsetsRequestData request, short version, Caller caller) {
-        ListOffsetsResponseData answer = new ListOffsetsResponseData();
+        ListOffsetsResponseData response = new ListOffsetsResponseData();
         var repeats =
                 new Repeats<>(
                         "partition",
@@ -92,7 +92,7 @@ record OffsetsApi(Topics topics) {
                                                                 one.partitionIndex()))));
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse ofTopic = new ListOffsetsTopicResponse().setName(topic.name());
-            answer.topics().add(ofTopic);
+            response.topics().add(ofTopic);
             for (ListOffsetsPartition asked : topic.partitions()) {
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse()
@@ -116,7 +116,7 @@ record OffsetsApi(Topics topics) {
                 ofTopic.partitions().add(result.setErrorCode(error.error().code()));
             }
         }
-        return answer;
+        return response;
     }
 
     // A negative time is a code.

@@ -40,8 +40,8 @@ import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
 import proglog.security.Action;
 
-/// Stores, returns and deletes the offsets that groups commit. They are kept by the id of the log,
-/// so a topic whose name is used again inherits none. Thread-safe.
+/// Stores, returns and deletes the offsets that groups commit. They are kept by the id of the
+/// partition, so a topic whose name is used again inherits none. Thread-safe.
 record CommitsApi(Topics topics, Coordinator coordinator) {
 
     private static final Commit NONE = Commit.newBuilder().setOffset(-1).setLeaderEpoch(-1).build();
@@ -55,13 +55,13 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         if (asked.topics().stream().anyMatch(this::lacksAPartition)) {
             var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
         }
-        OffsetCommitResponseData answer = new OffsetCommitResponseData();
+        OffsetCommitResponseData response = new OffsetCommitResponseData();
         Group.Builder change = Group.newBuilder().setName(asked.groupId());
         List<OffsetCommitResponsePartition> known = new ArrayList<>();
         for (var topic : asked.topics()) {
             OffsetCommitResponseTopic ofTopic =
                     new OffsetCommitResponseTopic().setName(topic.name());
-            answer.topics().add(ofTopic);
+            response.topics().add(ofTopic);
             for (var partition : topic.partitions()) {
                 var result =
                         new OffsetCommitResponsePartition()
@@ -83,7 +83,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 known.forEach(result -> result.setErrorCode(error.error().code()));
             }
         }
-        return answer;
+        return response;
     }
 
     private boolean lacksAPartition(OffsetCommitRequestData.OffsetCommitRequestTopic asked) {
@@ -124,15 +124,15 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         Group stored = led.stored(asked.groupId());
         requireRoom(led, stored, change, generation >= 0);
         Map.copyOf(change.getCommitsMap())
-                .forEach((log, commit) -> {
+                .forEach((partitionId, commit) -> {
                     int epoch =
                             generation >= 0
-                                    ? group.logEpoch(log)
+                                    ? group.logEpoch(partitionId)
                                     : epochWithoutMember(
                                             commit,
-                                            stored.getCommitsOrDefault(log, NONE),
-                                            led.logEpoch(log));
-                    change.putCommits(log, commit.toBuilder().setLogEpoch(epoch).build());
+                                            stored.getCommitsOrDefault(partitionId, NONE),
+                                            led.logEpoch(partitionId));
+                    change.putCommits(partitionId, commit.toBuilder().setLogEpoch(epoch).build());
                 });
         return led.change(change);
     }
@@ -224,9 +224,9 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                     KafkaErrors.requireCurrent(topics);
                                 })
                         .error();
-        OffsetFetchResponseData answer = new OffsetFetchResponseData().setErrorCode(error.code());
+        OffsetFetchResponseData response = new OffsetFetchResponseData().setErrorCode(error.code());
         if (error != Errors.NONE && version >= HAS_GROUP_ERROR_FROM) {
-            return answer;
+            return response;
         }
         wanted(asked, commits.keySet(), caller)
                 .forEach((topic, partitions) -> {
@@ -236,29 +236,29 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                     : error;
                     OffsetFetchResponseTopic ofTopic =
                             new OffsetFetchResponseTopic().setName(topic);
-                    answer.topics().add(ofTopic);
-                    for (int partition : partitions) {
+                    response.topics().add(ofTopic);
+                    for (int index : partitions) {
                         Commit commit =
-                                topics.partition(topic, partition)
+                                topics.partition(topic, index)
                                         .filter(_ -> own == Errors.NONE)
-                                        .filter(log -> commits.containsKey(log.getId()))
-                                        .map(log ->
-                                                History.of(log)
+                                        .filter(partition -> commits.containsKey(partition.getId()))
+                                        .map(partition ->
+                                                History.of(partition)
                                                         .current(
                                                                 commits.getOrDefault(
-                                                                        log.getId(), NONE)))
+                                                                        partition.getId(), NONE)))
                                         .orElse(NONE);
                         ofTopic.partitions()
                                 .add(
                                         new OffsetFetchResponsePartition()
-                                                .setPartitionIndex(partition)
+                                                .setPartitionIndex(index)
                                                 .setCommittedOffset(commit.getOffset())
                                                 .setCommittedLeaderEpoch(commit.getLeaderEpoch())
                                                 .setMetadata(commit.getMetadata())
                                                 .setErrorCode(own.code()));
                     }
                 });
-        return answer;
+        return response;
     }
 
     // Without topics, the request asks for all that have a commit.
@@ -273,9 +273,10 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
             return wanted;
         }
         topics.all()
-                .forEach((topic, logs) -> {
-                    for (int partition = 0; partition < logs.size(); partition++) {
-                        if (committed.contains(logs.get(partition).getId()) && caller.sees(topic)) {
+                .forEach((topic, partitions) -> {
+                    for (int partition = 0; partition < partitions.size(); partition++) {
+                        if (committed.contains(partitions.get(partition).getId())
+                                && caller.sees(topic)) {
                             wanted.computeIfAbsent(topic, _ -> new LinkedHashSet<>())
                                     .add(partition);
                         }
@@ -285,15 +286,15 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     }
 
     OffsetDeleteResponseData delete(OffsetDeleteRequestData asked, Caller caller) {
-        OffsetDeleteResponseData answer = new OffsetDeleteResponseData();
-        ApiError error = KafkaErrors.ofGroup(() -> delete(asked, caller, answer));
+        OffsetDeleteResponseData response = new OffsetDeleteResponseData();
+        ApiError error = KafkaErrors.ofGroup(() -> delete(asked, caller, response));
         return error.isSuccess()
-                ? answer
+                ? response
                 : new OffsetDeleteResponseData().setErrorCode(error.error().code());
     }
 
     private void delete(
-            OffsetDeleteRequestData asked, Caller caller, OffsetDeleteResponseData answer) {
+            OffsetDeleteRequestData asked, Caller caller, OffsetDeleteResponseData response) {
         caller.requireOnGroup(asked.groupId(), Action.MANAGE);
         if (asked.groupId().isEmpty()) {
             throw GroupsApi.invalidName();
@@ -305,7 +306,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         for (var topic : asked.topics()) {
             OffsetDeleteResponseTopic ofTopic =
                     new OffsetDeleteResponseTopic().setName(topic.name());
-            answer.topics().add(ofTopic);
+            response.topics().add(ofTopic);
             for (var partition : topic.partitions()) {
                 ApiError error =
                         KafkaErrors.ofGroup(() -> {

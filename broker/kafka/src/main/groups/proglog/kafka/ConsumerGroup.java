@@ -73,7 +73,7 @@ final class ConsumerGroup {
 
     /// Loads a `stored` group. Its members have one session timeout to find this coordinator.
     ///
-    /// @param presentEpochs the epochs of the logs that were ever recovered, by their ids
+    /// @param presentEpochs the epochs of the partitions that were ever recovered, by their ids
     ConsumerGroup(Generation stored, Supplier<Map<Long, Integer>> presentEpochs, long now) {
         this.presentEpochs = presentEpochs;
         logEpochs = stored.getLogEpochsMap();
@@ -117,8 +117,8 @@ final class ConsumerGroup {
             return CompletableFuture.completedFuture(joined(id));
         }
         seat.refuse(Errors.REBALANCE_IN_PROGRESS);
-        CompletableFuture<JoinGroupResponseData> answer = new CompletableFuture<>();
-        seat.joining = answer;
+        CompletableFuture<JoinGroupResponseData> response = new CompletableFuture<>();
+        seat.joining = response;
         seat.member = member.toBuilder().setAssignment(seat.member.getAssignment()).build();
         seat.protocols = protocols;
         seats.put(id, seat);
@@ -127,7 +127,7 @@ final class ConsumerGroup {
         rebalance(now);
         gatheredAt = gathers ? Math.min(now + GATHERING, began + MAX_GATHERING) : gatheredAt;
         tick(now);
-        return answer;
+        return response;
     }
 
     private void requireCompatible(Member member, String type, Set<String> protocols) {
@@ -214,7 +214,7 @@ final class ConsumerGroup {
     }
 
     private JoinGroupResponseData joined(String id) {
-        JoinGroupResponseData answer =
+        JoinGroupResponseData response =
                 new JoinGroupResponseData()
                         .setGenerationId(generation)
                         .setProtocolType(protocolType)
@@ -222,9 +222,9 @@ final class ConsumerGroup {
                         .setLeader(seats.firstEntry().getKey())
                         .setMemberId(id);
         if (assigns(id)) {
-            answer.setMembers(seats.values().stream().map(Seat::forLeader).toList());
+            response.setMembers(seats.values().stream().map(Seat::forLeader).toList());
         }
-        return answer;
+        return response;
     }
 
     /// Completes with the assignment of the member `id`, once that assignment is stored.
@@ -238,14 +238,14 @@ final class ConsumerGroup {
             return CompletableFuture.completedFuture(share(seat));
         }
         seat.refuseSync(Errors.REBALANCE_IN_PROGRESS);
-        CompletableFuture<SyncGroupResponseData> answer = new CompletableFuture<>();
-        seat.syncing = answer;
+        CompletableFuture<SyncGroupResponseData> response = new CompletableFuture<>();
+        seat.syncing = response;
         if (assigns(id) && !isAssigned) {
             seats.forEach((other, one) -> one.assign(shares.getOrDefault(other, ByteString.EMPTY)));
             isAssigned = true;
             unstored = Optional.of(generation());
         }
-        return answer;
+        return response;
     }
 
     private SyncGroupResponseData share(Seat seat) {
@@ -320,7 +320,7 @@ final class ConsumerGroup {
         }
     }
 
-    /// The epoch that the log `id` had when the members last read their committed offsets.
+    /// The epoch that the partition `id` had when the members last read their committed offsets.
     int logEpoch(long id) {
         return logEpochs.getOrDefault(id, 0);
     }

@@ -29,7 +29,8 @@ import proglog.named.v1.Group;
 import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
 
-/// Coordinates all consumer groups while this node leads the log that stores them. Thread-safe.
+/// Coordinates all consumer groups while this node leads the partition that stores them.
+/// Thread-safe.
 ///
 /// A term starts by loading the stored groups, and ends by redirecting their members. One lock
 /// guards all groups. Changes are proposed under that lock, so they are stored in the order in
@@ -77,7 +78,7 @@ final class Coordinator implements AutoCloseable {
                 new HashMap<>(); // each group's latest change
         private final Map<String, CompletableFuture<?>> deleting = new HashMap<>();
         private Optional<CatalogueState> catalogue = Optional.empty(); // the last one seen
-        private Map<Long, Integer> epochs = Map.of(); // of the logs that were ever recovered
+        private Map<Long, Integer> epochs = Map.of(); // of the partitions that were ever recovered
         private long now = millis();
 
         private Term(GroupStore store, long number) {
@@ -161,13 +162,13 @@ final class Coordinator implements AutoCloseable {
             }
         }
 
-        /// The current epoch of the log `id`.
+        /// The current epoch of the partition `id`.
         int logEpoch(long id) {
             return epochs.getOrDefault(id, 0);
         }
 
-        // Not every client detects truncation, so the members that were reading a log when it was
-        // recovered must return to their committed offsets.
+        // Not every client detects truncation, so the members that were reading a partition when it
+        // was recovered must return to their committed offsets.
         private void lookAt(CatalogueState latest) {
             if (catalogue.equals(Optional.of(latest))) {
                 return;
@@ -175,14 +176,15 @@ final class Coordinator implements AutoCloseable {
             catalogue = Optional.of(latest);
             List<LogState> recovered =
                     latest.getLogsMap().values().stream()
-                            .filter(log -> History.of(log).epoch() > 0)
+                            .filter(partition -> History.of(partition).epoch() > 0)
                             .toList();
             Map<Long, Integer> before = epochs;
             epochs =
                     recovered.stream()
                             .collect(
                                     Collectors.toMap(
-                                            LogState::getId, log -> History.of(log).epoch()));
+                                            LogState::getId,
+                                            partition -> History.of(partition).epoch()));
             if (!epochs.equals(before)) {
                 groups.forEach((name, group) -> rewind(name, group, recovered));
             }
@@ -191,16 +193,19 @@ final class Coordinator implements AutoCloseable {
         private void rewind(String name, ConsumerGroup group, List<LogState> recovered) {
             Optional<Set<String>> subscribed = CommitsApi.subscribed(group.subscriptions());
             recovered.stream()
-                    .filter(log -> group.logEpoch(log.getId()) < logEpoch(log.getId()))
+                    .filter(partition ->
+                            group.logEpoch(partition.getId()) < logEpoch(partition.getId()))
                     .map(LogState::getName)
-                    .filter(log ->
-                            subscribed.map(all -> all.contains(Topics.ofLog(log))).orElse(true))
+                    .filter(partition ->
+                            subscribed
+                                    .map(all -> all.contains(Topics.ofLog(partition)))
+                                    .orElse(true))
                     .findAny()
-                    .ifPresent(log -> {
+                    .ifPresent(partition -> {
                         logger.warn(
-                                "log '{}' was recovered, so the members of the group '{}' return to"
-                                        + " their committed offsets",
-                                log,
+                                "partition '{}' was recovered, so the members of the group '{}'"
+                                    + " return to their committed offsets",
+                                partition,
                                 VisibleText.line(name));
                         group.rewind(now);
                     });
@@ -334,7 +339,8 @@ final class Coordinator implements AutoCloseable {
                 });
     }
 
-    // The groups are read before the catalogue, so a log that the catalogue lacks was deleted.
+    // The groups are read before the catalogue, so a partition that the catalogue lacks was
+    // deleted.
     private void sweep(List<Group> seen) {
         if (due(seen).isEmpty()) {
             return;
@@ -350,14 +356,14 @@ final class Coordinator implements AutoCloseable {
     }
 
     private Map<Group, Group.Builder> due(List<Group> seen) {
-        Set<Long> logs =
+        Set<Long> partitions =
                 source.catalogue().get().getLogsMap().values().stream()
                         .map(LogState::getId)
                         .collect(Collectors.toSet());
         long millis = System.currentTimeMillis();
         Map<Group, Group.Builder> due = new HashMap<>();
         for (Group group : seen) {
-            GroupExpiry.due(group, logs, millis).ifPresent(change -> due.put(group, change));
+            GroupExpiry.due(group, partitions, millis).ifPresent(change -> due.put(group, change));
         }
         return due;
     }

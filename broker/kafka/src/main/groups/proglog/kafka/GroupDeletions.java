@@ -61,9 +61,9 @@ record GroupDeletions(Coordinator coordinator) {
         }
     }
 
-    /// Deletes the offsets of the group `name` in some logs, all or none.
+    /// Deletes the offsets of the group `name` in some partitions, all or none.
     ///
-    /// @param topics the topic of each of those logs, by the log's id
+    /// @param topics the topic of each of those partitions, by the partition's id
     void deleteOffsets(String name, Map<Long, String> topics) {
         CompletableFuture<?> deleted =
                 coordinator.with(led -> {

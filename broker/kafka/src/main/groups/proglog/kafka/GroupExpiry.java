@@ -17,19 +17,19 @@ final class GroupExpiry {
 
     /// The change of `group` that is due at the time `millis`, if any.
     ///
-    /// @param logs the ids of all logs that exist
-    static Optional<Group.Builder> due(Group group, Set<Long> logs, long millis) {
+    /// @param partitions the ids of all partitions that exist
+    static Optional<Group.Builder> due(Group group, Set<Long> partitions, long millis) {
         Group.Builder change = Group.newBuilder().setName(group.getName());
         // What an earlier version has stored has no time. It gets one by being stored again.
         if (group.hasGeneration() && group.getGeneration().getMillis() == 0) {
             change.setGeneration(group.getGeneration());
         }
         group.getCommitsMap()
-                .forEach((log, commit) -> {
-                    if (!logs.contains(log)) {
-                        change.addForgotten(log);
+                .forEach((partitionId, commit) -> {
+                    if (!partitions.contains(partitionId)) {
+                        change.addForgotten(partitionId);
                     } else if (commit.getMillis() == 0) {
-                        change.putCommits(log, commit);
+                        change.putCommits(partitionId, commit);
                     }
                 });
         if (change.hasGeneration() || change.getCommitsCount() + change.getForgottenCount() > 0) {
@@ -55,8 +55,9 @@ final class GroupExpiry {
             dated.getGenerationBuilder().setMillis(millis);
         }
         change.getCommitsMap()
-                .forEach((log, commit) ->
-                        dated.putCommits(log, commit.toBuilder().setMillis(millis).build()));
+                .forEach((partitionId, commit) ->
+                        dated.putCommits(
+                                partitionId, commit.toBuilder().setMillis(millis).build()));
         return dated.build();
     }
 }

@@ -44,7 +44,7 @@ final class GroupRoom {
     /// Fails with `error` unless the stored groups may have `bytes` together.
     void requireStored(long bytes, Claim claim, Errors error) {
         if (bytes > claim.multiple * Limits.GROUPS_BYTES) {
-            throw crowding.refusal(
+            throw crowding.rejection(
                     error,
                     ("the consumer groups take %s bytes, so %s are rejected until some expire:"
                          + " delete abandoned groups with kafka-consumer-groups --delete")
@@ -56,7 +56,7 @@ final class GroupRoom {
     void requireMembers(long bytes, boolean hasCommits, boolean isOfAMember) {
         long limit = (1 + (hasCommits ? 1 : 0) + (isOfAMember ? 1 : 0)) * Limits.GROUPS_BYTES;
         if (bytes > limit) {
-            throw crowding.refusal(
+            throw crowding.rejection(
                     Errors.COORDINATOR_LOAD_IN_PROGRESS,
                     ("the members of all consumer groups take %s bytes, so new ones must wait until"
                                     + " others leave or their sessions end")
@@ -68,7 +68,7 @@ final class GroupRoom {
     void requireOwn(String name, long bytes, boolean isOfAMember, Errors error) {
         long limit = (isOfAMember ? 2 : 1) * Limits.GROUP_BYTES;
         if (bytes > limit) {
-            throw crowding.refusal(
+            throw crowding.rejection(
                     error,
                     ("the consumer group '%s' is limited to %s bytes: give it fewer members,"
                                     + " smaller subscriptions or less metadata")

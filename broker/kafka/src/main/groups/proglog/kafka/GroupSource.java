@@ -9,8 +9,8 @@ import proglog.named.v1.CatalogueState;
 
 /// What the [Coordinator] needs from its node. Thread-safe.
 ///
-/// @param led returns the stored groups, if this node leads their log
-/// @param catalogue returns all logs, as far as this node knows
+/// @param led returns the stored groups, if this node leads their partition
+/// @param catalogue returns all partitions, as far as this node knows
 /// @param refresh waits until that catalogue is current
 record GroupSource(
         Supplier<Optional<GroupStore>> led, Supplier<CatalogueState> catalogue, Runnable refresh) {

@@ -79,8 +79,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     JoinGroupResponseData join(Request request, JoinGroupRequestData asked, Connection connection) {
         requireUsable(asked.groupId(), connection.caller());
         Member member = member(request, asked, connection.caller());
-        var answer = coordinator.with(led -> join(led, asked, request.version(), member));
-        return connection.await(answer, Deadline.after(MAX_REBALANCE));
+        var response = coordinator.with(led -> join(led, asked, request.version(), member));
+        return connection.await(response, Deadline.after(MAX_REBALANCE));
     }
 
     static CompletableFuture<JoinGroupResponseData> join(
@@ -169,7 +169,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
         Map<String, ByteString> shares = new HashMap<>();
         asked.assignments()
                 .forEach(one -> shares.put(one.memberId(), ByteString.copyFrom(one.assignment())));
-        CompletableFuture<SyncGroupResponseData> answer =
+        CompletableFuture<SyncGroupResponseData> response =
                 coordinator.with(led -> {
                     ConsumerGroup group =
                             groupOf(
@@ -189,7 +189,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                     var _ = led.save(asked.groupId(), group);
                     return share;
                 });
-        return connection.await(answer, Deadline.after(MAX_REBALANCE));
+        return connection.await(response, Deadline.after(MAX_REBALANCE));
     }
 
     static void requireProtocol(ConsumerGroup group, SyncGroupRequestData asked, long now) {
@@ -303,7 +303,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     }
 
     DescribeGroupsResponseData describe(DescribeGroupsRequestData asked, Caller caller) {
-        DescribeGroupsResponseData answer = new DescribeGroupsResponseData();
+        DescribeGroupsResponseData response = new DescribeGroupsResponseData();
         for (String name : new LinkedHashSet<>(asked.groups())) {
             DescribedGroup result = new DescribedGroup().setGroupId(name);
             ApiError error =
@@ -316,9 +316,9 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                                 coordinator.with(
                                         led -> describe(led.find(name).orElse(null), result));
                     });
-            answer.groups().add(result.setErrorCode(error.error().code()));
+            response.groups().add(result.setErrorCode(error.error().code()));
         }
-        return answer;
+        return response;
     }
 
     // During a rebalance there is no protocol, and members show their previous assignments.
@@ -349,19 +349,19 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     }
 
     DeleteGroupsResponseData delete(DeleteGroupsRequestData asked, Caller caller) {
-        DeleteGroupsResponseData answer = new DeleteGroupsResponseData();
+        DeleteGroupsResponseData response = new DeleteGroupsResponseData();
         for (String name : new LinkedHashSet<>(asked.groupsNames())) {
             ApiError error =
                     KafkaErrors.ofGroup(() -> {
                         caller.requireOnGroup(name, Action.MANAGE);
                         new GroupDeletions(coordinator).deleteGroup(name);
                     });
-            answer.results()
+            response.results()
                     .add(
                             new DeletableGroupResult()
                                     .setGroupId(name)
                                     .setErrorCode(error.error().code()));
         }
-        return answer;
+        return response;
     }
 }

@@ -62,7 +62,7 @@ final class Apis implements RequestHandler {
                     ApiKeys.OFFSET_FETCH,
                     ApiKeys.DESCRIBE_CONFIGS);
 
-    private final MemoryPool answers = new MemoryPool(Limits.BUDGET_BYTES);
+    private final MemoryPool responses = new MemoryPool(Limits.BUDGET_BYTES);
     private final Topics all;
     private final Supplier<ServedVersions> served;
     private final MetadataApi metadata;
@@ -87,8 +87,8 @@ final class Apis implements RequestHandler {
         this.all = all;
         this.served = served;
         metadata = new MetadataApi(all, autoCreated, clusterId);
-        produce = new ProduceApi(all, received, answers);
-        fetch = new FetchApi(all, answers);
+        produce = new ProduceApi(all, received, responses);
+        fetch = new FetchApi(all, responses);
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         commits = new CommitsApi(all, coordinator);
@@ -104,7 +104,7 @@ final class Apis implements RequestHandler {
 
     @Override
     public void responding(Request request, ApiMessage response) {
-        metrics.answered(request.api(), response);
+        metrics.responded(request.api(), response);
     }
 
     @Override
@@ -112,11 +112,11 @@ final class Apis implements RequestHandler {
         metrics.requested(request.api());
         boolean isServed = served.get().include(request);
         if (!isServed && request.api() == ApiKeys.API_VERSIONS) { // the client retries
-            connection.answer(
+            connection.respond(
                     request,
                     served.get().response().setErrorCode(Errors.UNSUPPORTED_VERSION.code()),
                     (short) 0,
-                    connection.client().share(answers));
+                    connection.client().share(responses));
             return;
         }
         // Not every response has an error field. After a disconnect the client tries another
@@ -134,7 +134,7 @@ final class Apis implements RequestHandler {
         if (isServed && body.data() instanceof ProduceRequestData asked) {
             produce.begin(request, asked, connection);
         } else if (isServed && body.data() instanceof FetchRequestData asked) {
-            fetch.answer(request, asked, connection);
+            fetch.respond(request, asked, connection);
         } else if (body.data() instanceof ProduceRequestData asked && asked.acks() == 0) {
             throw new IllegalArgumentException(
                     "Produce version %s is not supported, so these batches with acks=0 are lost; enable ApiVersions requests in the client"
@@ -142,8 +142,8 @@ final class Apis implements RequestHandler {
         } else if (isServed) {
             respond(request, body, connection);
         } else {
-            ApiMessage answer =
-                    answerOrError(
+            ApiMessage response =
+                    responseOrError(
                             body,
                             () -> {
                                 throw Errors.UNSUPPORTED_VERSION.exception(
@@ -151,11 +151,11 @@ final class Apis implements RequestHandler {
                                                 .formatted(request.api().name, request.version()));
                             });
             connection.later(() ->
-                    connection.answer(
+                    connection.respond(
                             request,
-                            answer,
+                            response,
                             request.version(),
-                            connection.client().share(answers)));
+                            connection.client().share(responses)));
         }
     }
 
@@ -163,14 +163,14 @@ final class Apis implements RequestHandler {
     // query, the response is dropped and rebuilt later. Other responses are about as large as their
     // requests.
     private void respond(Request request, AbstractRequest body, Connection connection) {
-        Supplier<ApiMessage> answer =
-                () -> answerOrError(body, () -> answer(request, body, connection));
-        MemoryPool.Share share = connection.client().share(answers);
-        int missing = sendIfFree(request, answer.get(), share, connection);
+        Supplier<ApiMessage> response =
+                () -> responseOrError(body, () -> response(request, body, connection));
+        MemoryPool.Share share = connection.client().share(responses);
+        int missing = sendIfFree(request, response.get(), share, connection);
         if (missing > 0) {
             var _ = connection.take(share, missing, () -> {});
             try {
-                connection.answer(request, answer.get(), request.version(), share);
+                connection.respond(request, response.get(), request.version(), share);
             } catch (RuntimeException | Error failure) {
                 share.close();
                 throw failure;
@@ -178,29 +178,29 @@ final class Apis implements RequestHandler {
         }
     }
 
-    // Returns 0 if `answer` was sent, and otherwise its size.
+    // Returns 0 if `response` was sent, and otherwise its size.
     private static int sendIfFree(
-            Request request, ApiMessage answer, MemoryPool.Share share, Connection connection) {
+            Request request, ApiMessage response, MemoryPool.Share share, Connection connection) {
         if (QUERIES.contains(request.api())) {
-            int size = answer.size(new ObjectSerializationCache(), request.version());
+            int size = response.size(new ObjectSerializationCache(), request.version());
             if (size > Limits.FREE_BYTES && !share.tryGrow(size)) {
                 return size;
             }
         }
-        connection.answer(request, answer, request.version(), share);
+        connection.respond(request, response, request.version(), share);
         return 0;
     }
 
-    private static ApiMessage answerOrError(AbstractRequest body, Supplier<ApiMessage> answer) {
+    private static ApiMessage responseOrError(AbstractRequest body, Supplier<ApiMessage> response) {
         try {
-            return answer.get();
-        } catch (ApiException refusal) {
-            KafkaErrors.report(ApiError.fromThrowable(refusal));
-            return body.getErrorResponse(refusal).data();
+            return response.get();
+        } catch (ApiException rejection) {
+            KafkaErrors.report(ApiError.fromThrowable(rejection));
+            return body.getErrorResponse(rejection).data();
         }
     }
 
-    private ApiMessage answer(Request request, AbstractRequest body, Connection connection) {
+    private ApiMessage response(Request request, AbstractRequest body, Connection connection) {
         Caller caller = connection.caller();
         return switch (body.data()) {
             case ApiVersionsRequestData _ -> served.get().response();
@@ -233,7 +233,7 @@ final class Apis implements RequestHandler {
             case DescribeConfigsRequestData asked -> configs.describe(asked, caller);
             case AlterConfigsRequestData asked -> configs.replace(asked, caller);
             case IncrementalAlterConfigsRequestData asked -> configs.alter(asked, caller);
-            default -> admin.answer(body, caller);
+            default -> admin.response(body, caller);
         };
     }
 }

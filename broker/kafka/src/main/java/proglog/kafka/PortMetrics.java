@@ -82,7 +82,7 @@ final class PortMetrics extends ChannelDuplexHandler {
     }
 
     /// Counts each error of `response` once, however many of its partitions have it.
-    void answered(ApiKeys api, ApiMessage response) {
+    void responded(ApiKeys api, ApiMessage response) {
         codes(response)
                 .filter(code -> code != 0)
                 .distinct()

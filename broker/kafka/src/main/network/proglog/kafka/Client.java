@@ -18,7 +18,7 @@ final class Client {
     private final LogThrottle log;
     private final String address;
     private volatile String principal = "an unknown client"; // set by identify
-    private volatile boolean isKnown; // set once, by answered
+    private volatile boolean isKnown; // set once, by responded
     private ConnectionSlots.@Nullable Slot slot; // only for the event loop
 
     Client(Channel channel, LogThrottle log) {
@@ -36,7 +36,7 @@ final class Client {
     }
 
     /// Notes that it has completed a request.
-    void answered() {
+    void responded() {
         isKnown = true;
     }
 

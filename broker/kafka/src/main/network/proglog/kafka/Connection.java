@@ -371,12 +371,12 @@ final class Connection implements FrameReader.Receiver {
         return result.join();
     }
 
-    /// Sends `answer`. Its bytes count against `share`, which is closed once they are written.
-    void answer(Request request, ApiMessage answer, short version, MemoryPool.Share share) {
+    /// Sends `response`. Its bytes count against `share`, which is closed once they are written.
+    void respond(Request request, ApiMessage response, short version, MemoryPool.Share share) {
         ByteBuf frame;
         try {
-            apis.responding(request, answer);
-            frame = Wire.write(request, answer, version);
+            apis.responding(request, response);
+            frame = Wire.write(request, response, version);
         } catch (RuntimeException | Error failure) {
             share.close();
             throw failure;

@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /// Cuts the bytes of a connection into requests, each a length and so many bytes. It stops reading
-/// while a request has no memory, or too many are unanswered. For the connection's event loop.
+/// while a request has no memory, or too many are in flight. For the connection's event loop.
 ///
 /// The length alone takes no memory. The share of a request doubles as its bytes arrive, while the
 /// budget has plenty; one of a usual size gets all at once. Otherwise the request waits for all
@@ -29,7 +29,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
     private static final int MIN_BYTES = 10; // a header
     private static final int USUAL_BYTES = 2 << 20;
     private static final int PARSED_FACTOR = 16;
-    private static final int MAX_UNANSWERED = 8;
+    private static final int MAX_IN_FLIGHT = 8;
 
     private final MemoryPool budget;
     private final Client client;
@@ -38,15 +38,15 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
     private final ByteBuffer start = ByteBuffer.allocate(START_BYTES);
     private @Nullable Receiver receiver; // from the first request on
     private @Nullable Arriving arriving;
-    private int unanswered;
-    private int unansweredOthers; // than Produce
+    private int inFlight;
+    private int othersInFlight; // than Produce
     private boolean hasEnded;
 
     /// Takes the requests of one connection. No method blocks.
     interface Receiver {
 
         /// Releases `request` and closes `share` when the request is needed no more, and runs
-        /// `done` once, on any thread, when it is answered.
+        /// `done` once, on any thread, when it has responded.
         void receive(ByteBuf request, MemoryPool.Share share, Runnable done);
 
         /// No request follows.
@@ -92,7 +92,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
                 } else if (room == length && (granted != null || length <= Limits.FREE_BYTES)) {
                     deliver(context, this);
                     return true;
-                } else if (unansweredOthers > 0) { // which may wait as long as the client likes
+                } else if (othersInFlight > 0) { // which may wait as long as the client likes
                     pause();
                     return false;
                 } else if (granted != null) {
@@ -174,7 +174,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
             return true;
         }
         if (arriving == null) {
-            if (unanswered >= MAX_UNANSWERED) {
+            if (inFlight >= MAX_IN_FLIGHT) {
                 return false;
             }
             var _ = receiver(); // which identifies the client
@@ -210,25 +210,25 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
         arriving = null;
         start.clear();
         int others = request.isProduce ? 0 : 1;
-        unanswered++;
-        unansweredOthers += others;
+        inFlight++;
+        othersInFlight += others;
         receiver()
                 .receive(
                         request.body.take(),
                         request.share,
                         () -> {
                             try {
-                                context.executor().execute(() -> answered(context, others));
+                                context.executor().execute(() -> responded(context, others));
                             } catch (RejectedExecutionException _) {
                                 // the port is closed
                             }
                         });
     }
 
-    private void answered(ChannelHandlerContext context, int others) {
-        client.answered();
-        unanswered--;
-        unansweredOthers -= others;
+    private void responded(ChannelHandlerContext context, int others) {
+        client.responded();
+        inFlight--;
+        othersInFlight -= others;
         advance(context);
     }
 
@@ -245,7 +245,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent && unanswered == 0) {
+        if (event instanceof IdleStateEvent && inFlight == 0) {
             client.cutOff(
                     "the connection was idle for %s minutes; clients reconnect when needed"
                             .formatted(Limits.IDLE.toMinutes()));

@@ -14,7 +14,7 @@ import proglog.named.Partition;
 import proglog.named.Stamp;
 
 /// Applies [FirstBatches] to the batches on one connection, which can fail before they reach their
-/// log: when this node does not lead yet, for example. Not thread-safe.
+/// partition: when this node does not lead yet, for example. Not thread-safe.
 final class PipelineOrder {
 
     // The retriable errors for which the node is to blame.
@@ -52,7 +52,7 @@ final class PipelineOrder {
             }
         }
 
-        /// Notes that the log has the batch, and keeps later ones behind it.
+        /// Notes that the partition has the batch, and keeps later ones behind it.
         void began() {
             first.remove(key);
         }

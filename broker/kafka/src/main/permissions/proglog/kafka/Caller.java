@@ -72,7 +72,7 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
                 || (object.length() <= MAX_OBJECT && rules.get().permits(subject, object, action));
     }
 
-    /// Whether it has any right on `topic`.
+    /// Whether it has any permission on `topic`.
     boolean sees(String topic) {
         return Stream.of(Action.CONSUME, Action.PRODUCE, Action.MANAGE)
                 .anyMatch(action -> mayOnTopic(topic, action));
@@ -82,7 +82,7 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         return may(Authorizer.LOGS + topic, action);
     }
 
-    /// Whether it has any right on `group`.
+    /// Whether it has any permission on `group`.
     boolean seesGroup(String group) {
         return may(Authorizer.GROUPS + group, Action.CONSUME)
                 || may(Authorizer.GROUPS + group, Action.MANAGE);
@@ -114,7 +114,7 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
     }
 
     /// What every client needs, but no stranger.
-    void requireAnyRight() {
+    void requireAnyPermission() {
         if (!may(Authorizer.ANYTHING, Action.CONSUME)) {
             require(Authorizer.ANYTHING, Action.PRODUCE, Errors.CLUSTER_AUTHORIZATION_FAILED);
         }
@@ -125,20 +125,20 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         require(Authorizer.EVERYTHING, Action.INSPECT, Errors.CLUSTER_AUTHORIZATION_FAILED);
     }
 
-    private void require(String object, Action action, Errors refusal) {
+    private void require(String object, Action action, Errors rejection) {
         if (!may(object, action)) {
-            throw deny(object, action.policyName(), action.policyName(), refusal);
+            throw deny(object, action.policyName(), action.policyName(), rejection);
         }
     }
 
-    private RuntimeException deny(String object, String audited, String advised, Errors refusal) {
+    private RuntimeException deny(String object, String audited, String advised, Errors rejection) {
         audit.info(
                 "denied subject=\"{}\" action={} object=\"{}\" method=\"kafka\" peer={}",
                 subject,
                 audited,
                 LogText.of(object),
                 HostPort.of(address));
-        return refusal.exception(
+        return rejection.exception(
                 "permission denied; the ACL needs a line like: p, %s, %s, %s"
                         .formatted(subject, LogText.of(object), advised));
     }

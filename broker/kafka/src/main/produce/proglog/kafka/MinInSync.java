@@ -11,37 +11,37 @@ import proglog.named.Topics;
 import proglog.named.Topics.Broker;
 import proglog.named.v1.LogState;
 
-/// A `min.insync.replicas` that asks for all three replicas of `log`. Raft commits with two, so a
-/// batch with `acks=all` waits for the third after its commit. Thread-safe.
-record MinInSync(Topics topics, LogState log, Partition partition) {
+/// A `min.insync.replicas` that asks for all three replicas of `partition`. Raft commits with two,
+/// so a batch with `acks=all` waits for the third after its commit. Thread-safe.
+record MinInSync(Topics topics, LogState partition, Partition replica) {
 
     private static final int REPLICAS = 3;
     private static final Duration POLL_PERIOD = Duration.ofMillis(1);
     private static final Duration LONGEST_POLL_PERIOD = Duration.ofMillis(50);
 
-    // The nodes need a moment to report the replicas of a new log.
+    // The nodes need a moment to report the replicas of a new partition.
     private static final Duration FIRST_REPORTS = Duration.ofSeconds(5);
 
-    // The replica of a new log is in the ISR while the log is empty, but drops out with the first
-    // batch if it has not been in sync yet. So a replica that is up gets this time to copy a batch,
-    // like a replica that is in sync.
+    // The replica of a new partition is in the ISR while the partition is empty, but drops out with
+    // the first batch if it has not been in sync yet. So a replica that is up gets this time to
+    // copy a batch, like a replica that is in sync.
     private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     /// Whether a majority is not enough. As in Kafka, the setting counts as at most the number of
     /// replicas.
     boolean exceedsMajority() {
-        return log.getCopiesCount() >= REPLICAS
-                && partition.setting("min.insync.replicas") >= REPLICAS;
+        return partition.getCopiesCount() >= REPLICAS
+                && replica.setting("min.insync.replicas") >= REPLICAS;
     }
 
     /// Fails with `error` if the ISR is too small.
     void require(Errors error) {
-        int inSync = topics.inSync(log).size();
-        long age = Math.abs(System.currentTimeMillis() - log.getCreatedMillis());
+        int inSync = topics.inSync(partition).size();
+        long age = Math.abs(System.currentTimeMillis() - partition.getCreatedMillis());
         if (inSync < REPLICAS && age > FIRST_REPORTS.toMillis()) {
             throw error.exception(
-                    "%s replicas of '%s' are in sync, and min.insync.replicas asks for %s; check them with proglog log describe, or lower that setting"
-                            .formatted(inSync, log.getName(), REPLICAS));
+                    "%s replicas of '%s' are in sync, and min.insync.replicas asks for %s; check them with proglog topic describe, or lower that setting"
+                            .formatted(inSync, partition.getName(), REPLICAS));
         }
     }
 
@@ -56,13 +56,13 @@ record MinInSync(Topics topics, LogState log, Partition partition) {
 
     // Raft announces only what a majority has, so this polls.
     private long await(long offset, Deadline deadline) {
-        IntSupplier replicas = partition.replicasWith(offset);
+        IntSupplier replicas = replica.replicasWith(offset);
         Deadline lag = Deadline.after(MAX_LAG);
         for (Duration pause = POLL_PERIOD; ; pause = longer(pause)) {
             if (replicas.getAsInt() >= REPLICAS) {
                 return offset;
             }
-            if (!partition.leads()) {
+            if (!replica.leads()) {
                 throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
             }
             if (lag.hasPassed() || !areAllUp()) {
@@ -77,7 +77,8 @@ record MinInSync(Topics topics, LogState log, Partition partition) {
 
     private boolean areAllUp() {
         List<String> up = topics.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
-        return log.getCopiesList().stream().allMatch(copy -> up.contains(copy.getNode()));
+        return partition.getCopiesList().stream()
+                .allMatch(replica -> up.contains(replica.getNode()));
     }
 
     private static Duration longer(Duration pause) {

@@ -58,9 +58,9 @@ final class ProduceApi {
         if (request.transactionalId() != null) {
             throw KafkaErrors.transaction();
         }
-        caller.requireAnyRight();
+        caller.requireAnyPermission();
         if (request.producerId() < 0 && topics.producerBytes() > Limits.PRODUCERS_BYTES) {
-            throw crowding.refusal(
+            throw crowding.rejection(
                     Errors.COORDINATOR_LOAD_IN_PROGRESS,
                     ("idempotent producers of the last day take %s bytes, an eighth of the heap,"
                          + " and a new one must wait until some expire: raise -Xmx, reuse"
@@ -73,12 +73,12 @@ final class ProduceApi {
     /// Starts the appends, and queues the remaining work as steps of `connection`. The steps must
     /// not refer to the request, whose share of the memory is released before the commit.
     void begin(Request request, ProduceRequestData asked, Connection connection) {
-        ProduceResponseData answer = new ProduceResponseData();
+        ProduceResponseData response = new ProduceResponseData();
         FaultyRecords faulty = new FaultyRecords();
         for (TopicProduceData topic : asked.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
-            answer.responses().add(ofTopic);
+            response.responses().add(ofTopic);
             for (PartitionProduceData sent : topic.partitionData()) {
                 ProduceResult result =
                         new ProduceResult(
@@ -92,10 +92,10 @@ final class ProduceApi {
                             check(asked);
                             connection.caller().requireOnTopic(name, Action.PRODUCE);
                             Partition led = KafkaErrors.led(topics, name, sent.index());
-                            LogState log =
+                            LogState partition =
                                     topics.partition(name, sent.index())
                                             .orElseThrow(() -> KafkaErrors.unknown(topics));
-                            Append append = new Append(log, led, asked, connection, result);
+                            Append append = new Append(partition, led, asked, connection, result);
                             var _ =
                                     result.attempt(
                                             led,
@@ -108,14 +108,14 @@ final class ProduceApi {
                         });
             }
         }
-        boolean isAnswered = asked.acks() != 0;
+        boolean wantsResponse = asked.acks() != 0;
         Request header = new Request(request.header(), Optional.empty());
         connection.later(() -> {
-            if (isAnswered) {
-                connection.answer(
-                        header, answer, header.version(), connection.client().share(responses));
+            if (wantsResponse) {
+                connection.respond(
+                        header, response, header.version(), connection.client().share(responses));
             } else {
-                ProduceResult.requireStored(answer);
+                ProduceResult.requireStored(response);
             }
         });
     }
@@ -191,14 +191,14 @@ final class ProduceApi {
         // Memory is charged to the partition, so a stalled partition leaves room for the others.
         private MemoryPool.Share take(long bytes) {
             return connection.take(
-                    records.open(backlog, backlog, true), bytes, this::refuseIfStuck);
+                    records.open(backlog, backlog, true), bytes, this::rejectIfStuck);
         }
 
         // A batch that waits holds the memory of its request. A single voter is its own majority.
-        private void refuseIfStuck() {
+        private void rejectIfStuck() {
             if (requests.isShort() && backlog.isStuckFor(stuck) && partition.voters() > 1) {
                 throw Errors.NOT_ENOUGH_REPLICAS.exception(
-                        "the partition has committed nothing for %s ms, while other clients wait for memory; retry, and check its replicas with proglog log describe"
+                        "the partition has committed nothing for %s ms, while other clients wait for memory; retry, and check its replicas with proglog topic describe"
                                 .formatted(stuck.toMillis()));
             }
         }

@@ -50,8 +50,8 @@ record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place plac
 
     /// Fails if a batch has failed. As in Kafka, a producer with `acks=0` learns of that only by
     /// the closed connection.
-    static void requireStored(ProduceResponseData answer) {
-        for (TopicProduceResponse topic : answer.responses()) {
+    static void requireStored(ProduceResponseData response) {
+        for (TopicProduceResponse topic : response.responses()) {
             for (PartitionProduceResponse result : topic.partitionResponses()) {
                 if (result.errorCode() != Errors.NONE.code()) {
                     ApiError error = new ApiError(result.errorCode(), result.errorMessage());

@@ -16,7 +16,7 @@ final class Crowding {
 
     private Deadline silence = Deadline.after(Duration.ZERO); // guarded by this
 
-    synchronized ApiException refusal(Errors error, String reason) {
+    synchronized ApiException rejection(Errors error, String reason) {
         if (silence.hasPassed()) {
             silence = Deadline.after(SILENCE);
             logger.warn("{}", reason);

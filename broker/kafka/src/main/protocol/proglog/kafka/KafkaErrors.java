@@ -23,8 +23,8 @@ import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
 
-/// Turns the failures of logs into Kafka's errors. Many responses have no field for a message, and
-/// many clients drop it, so a rejection also goes to the server log.
+/// Turns the failures of partitions into Kafka's errors. Many responses have no field for a
+/// message, and many clients drop it, so a rejection also goes to the server log.
 final class KafkaErrors {
 
     private static final Logger logger = LoggerFactory.getLogger(KafkaErrors.class);
@@ -56,15 +56,15 @@ final class KafkaErrors {
 
     /// Logs a rejection of the current thread's client. Of the errors that clients retry, it logs
     /// only those that a change of leader does not explain.
-    static void report(ApiError refusal) {
-        Errors error = refusal.error();
+    static void report(ApiError rejection) {
+        Errors error = rejection.error();
         boolean isRoutine =
                 UNREPORTED.contains(error)
                         || (error.exception() instanceof RetriableException
                                 && error != Errors.NOT_ENOUGH_REPLICAS
                                 && error != Errors.CORRUPT_MESSAGE);
         if (!isRoutine && REPORTS.isBound()) {
-            REPORTS.get().accept(refusal);
+            REPORTS.get().accept(rejection);
         }
     }
 
@@ -102,8 +102,8 @@ final class KafkaErrors {
         try {
             work.run();
             return ApiError.NONE;
-        } catch (ApiException refusal) {
-            return new ApiError(Errors.forException(refusal), refusal.getMessage());
+        } catch (ApiException rejection) {
+            return new ApiError(Errors.forException(rejection), rejection.getMessage());
         } catch (OffsetOutOfRangeException outside) {
             return new ApiError(Errors.OFFSET_OUT_OF_RANGE, outside.getMessage());
         } catch (OutcomeUnknownException doubt) {
@@ -112,11 +112,11 @@ final class KafkaErrors {
             logger.error("a Kafka request failed on corrupt data: {}", damage.getMessage());
             return new ApiError(
                     Errors.KAFKA_STORAGE_ERROR,
-                    "the log is corrupt; see the server log for details");
+                    "the partition is corrupt; see the server log for details");
         } catch (CommitLogException failure) {
             return new ApiError(unavailable, failure.getMessage());
-        } catch (StatusRuntimeException refusal) {
-            return new ApiError(of(refusal.getStatus()), refusal.getStatus().getDescription());
+        } catch (StatusRuntimeException rejection) {
+            return new ApiError(of(rejection.getStatus()), rejection.getStatus().getDescription());
         }
     }
 
@@ -149,7 +149,7 @@ final class KafkaErrors {
         return topics.seemsCurrent() ? Errors.UNKNOWN_TOPIC_OR_PARTITION.exception() : stale();
     }
 
-    /// Fails unless the node may answer from its catalogue, which needs no majority of the nodes.
+    /// Fails unless the node may respond from its catalogue, which needs no majority of the nodes.
     static void requireCurrent(Topics topics) {
         if (!ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess()
                 && !topics.seemsCurrent()) {

@@ -65,16 +65,16 @@ enum ServedVersions {
 
     // Like Kafka, the port lists Produce from version 0, or librdkafka would not compress.
     ApiVersionsResponseData response() {
-        ApiVersionsResponseData answer = new ApiVersionsResponseData();
+        ApiVersionsResponseData response = new ApiVersionsResponseData();
         LATEST.forEach((api, latest) ->
-                answer.apiKeys()
+                response.apiKeys()
                         .add(
                                 new ApiVersionsResponseData.ApiVersion()
                                         .setApiKey(api.id)
                                         .setMinVersion(
                                                 api == ApiKeys.PRODUCE ? 0 : api.oldestVersion())
                                         .setMaxVersion(latest.shortValue())));
-        answer.apiKeys().removeIf(one -> !offers(ApiKeys.forId(one.apiKey())));
-        return answer;
+        response.apiKeys().removeIf(one -> !offers(ApiKeys.forId(one.apiKey())));
+        return response;
     }
 }

@@ -35,17 +35,17 @@ final class Wire {
                         : Optional.empty());
     }
 
-    /// The frame of `answer` to `request`, in `version`.
-    static ByteBuf write(Request request, ApiMessage answer, short version) {
+    /// The frame of `response` to `request`, in `version`.
+    static ByteBuf write(Request request, ApiMessage response, short version) {
         ResponseHeader header = request.header().toResponseHeader();
         ObjectSerializationCache cache = new ObjectSerializationCache();
         int length =
-                header.data().size(cache, header.headerVersion()) + answer.size(cache, version);
+                header.data().size(cache, header.headerVersion()) + response.size(cache, version);
         ResponseFrame out = new ResponseFrame(BlockPool.SHARED.buffer(Integer.BYTES + length));
         try {
             out.writeInt(length);
             header.data().write(out, cache, header.headerVersion());
-            answer.write(out, cache, version);
+            response.write(out, cache, version);
             return out.bytes();
         } catch (RuntimeException failure) {
             out.bytes().release();

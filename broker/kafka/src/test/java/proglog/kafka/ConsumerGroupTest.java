@@ -68,7 +68,7 @@ final class ConsumerGroupTest {
         group.stored(1, true, now);
     }
 
-    private static void assertRefused(Errors error, Runnable call) {
+    private static void assertRejected(Errors error, Runnable call) {
         assertThatThrownBy(call::run).isInstanceOf(error.exception().getClass());
     }
 
@@ -117,7 +117,7 @@ final class ConsumerGroupTest {
         pass(ConsumerGroup.GATHERING);
         var share = group.sync("a", 1, Map.of("a", ByteString.copyFromUtf8("all")), now);
         assertThat(share).isNotDone();
-        assertRefused(Errors.REBALANCE_IN_PROGRESS, () -> group.requireMayCommit("a", 1, now));
+        assertRejected(Errors.REBALANCE_IN_PROGRESS, () -> group.requireMayCommit("a", 1, now));
 
         group.stored(1, false, now);
         assertThat(share.resultNow().errorCode()).isEqualTo(Errors.REBALANCE_IN_PROGRESS.code());
@@ -152,23 +152,23 @@ final class ConsumerGroupTest {
     void takesTheLastCommitOfAMemberThatIsToJoinAgainAndNoneAfterThat() {
         settleTwo();
         var _ = enter("c", "range");
-        assertRefused(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("a", 1, now));
+        assertRejected(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("a", 1, now));
         group.requireMayCommit("a", 1, now);
         var _ = rejoin("a", "range");
         var _ = rejoin("b", "range");
 
-        assertRefused(Errors.ILLEGAL_GENERATION, () -> group.requireMayCommit("a", 1, now));
+        assertRejected(Errors.ILLEGAL_GENERATION, () -> group.requireMayCommit("a", 1, now));
     }
 
     @Test
-    void removesASilentMemberAndRefusesItsCommit() {
+    void removesASilentMemberAndRejectsItsCommit() {
         settleTwo();
         pass(SESSION - 1);
         group.heartbeat("b", 1, now);
         pass(1);
 
         assertThat(rejoin("b", "range").resultNow().leader()).isEqualTo("b");
-        assertRefused(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("a", 1, now));
+        assertRejected(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("a", 1, now));
     }
 
     @Test
@@ -176,7 +176,7 @@ final class ConsumerGroupTest {
         settleTwo();
         var a = rejoin("a", "range");
         while (!a.isDone() && now < 2 * REBALANCE) {
-            assertRefused(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("b", 1, now));
+            assertRejected(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("b", 1, now));
             pass(1000);
         }
         assertThat(now).isEqualTo(ConsumerGroup.GATHERING + REBALANCE);
@@ -196,17 +196,17 @@ final class ConsumerGroupTest {
         pass(1001);
 
         assertThat(group.isUnused()).isTrue();
-        assertRefused(Errors.UNKNOWN_MEMBER_ID, () -> rejoin("a", "range").cancel(false));
+        assertRejected(Errors.UNKNOWN_MEMBER_ID, () -> rejoin("a", "range").cancel(false));
     }
 
     @Test
-    void keepsTheEpochOfARecoveredLogUntilItsMembersHaveJoinedAgain() {
+    void keepsTheEpochOfARecoveredPartitionUntilItsMembersHaveJoinedAgain() {
         settleTwo();
         epochs = Map.of(7L, 900);
 
         group.rewind(now);
 
-        assertRefused(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("a", 1, now));
+        assertRejected(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("a", 1, now));
         group.requireMayCommit("a", 1, now);
         var _ = rejoin("a", "range");
         assertThat(group.logEpoch(7)).isZero();
@@ -222,7 +222,7 @@ final class ConsumerGroupTest {
 
         group.rewind(now);
 
-        assertRefused(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("a", 1, now));
+        assertRejected(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("a", 1, now));
     }
 
     @Test
@@ -250,17 +250,17 @@ final class ConsumerGroupTest {
     }
 
     @Test
-    void refusesAMemberWithoutACommonProtocolOrAnInvitation() {
+    void rejectsAMemberWithoutACommonProtocolOrAnInvitation() {
         settleTwo();
-        assertRefused(Errors.INCONSISTENT_GROUP_PROTOCOL, () -> enter("c", "sticky").join());
-        assertRefused(Errors.UNKNOWN_MEMBER_ID, () -> rejoin("c", "range").join());
+        assertRejected(Errors.INCONSISTENT_GROUP_PROTOCOL, () -> enter("c", "sticky").join());
+        assertRejected(Errors.UNKNOWN_MEMBER_ID, () -> rejoin("c", "range").join());
         assertThat(group.state()).isEqualTo(State.STABLE);
     }
 
     @Test
     void letsAToolCommitOnlyWhenAllHaveLeft() {
         settleTwo();
-        assertRefused(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("", -1, now));
+        assertRejected(Errors.UNKNOWN_MEMBER_ID, () -> group.requireMayCommit("", -1, now));
         group.leave("a", now);
         group.leave("b", now);
         group.tick(now);
@@ -273,9 +273,9 @@ final class ConsumerGroupTest {
     void rejectsAStaleSyncAndARejoinWithoutACommonProtocol() {
         settleTwo();
 
-        assertRefused(
+        assertRejected(
                 Errors.ILLEGAL_GENERATION, () -> group.sync("b", 0, Map.of(), now).resultNow());
-        assertRefused(Errors.INCONSISTENT_GROUP_PROTOCOL, () -> rejoin("b", "other").resultNow());
+        assertRejected(Errors.INCONSISTENT_GROUP_PROTOCOL, () -> rejoin("b", "other").resultNow());
     }
 
     @Test

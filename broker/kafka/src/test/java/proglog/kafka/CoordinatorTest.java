@@ -247,7 +247,7 @@ final class CoordinatorTest {
     }
 
     @Test
-    void rebalancesOnlyForTheRecoveryOfALogThatTheGroupReads() {
+    void rebalancesOnlyForTheRecoveryOfAPartitionThatTheGroupReads() {
         var recovered = ORDERS.toBuilder().addRecoveries(Recovery.newBuilder().setEpoch(9)).build();
         catalogue.putLogs("other", recovered.toBuilder().setName("other").setId(8).build());
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.STABLE);
@@ -261,11 +261,11 @@ final class CoordinatorTest {
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.COMPLETING);
     }
 
-    private void storeCommit(String group, long logId, long millis) {
+    private void storeCommit(String group, long partitionId, long millis) {
         store(
                 Group.newBuilder()
                         .setName(group)
-                        .putCommits(logId, Commit.newBuilder().setMillis(millis).build()));
+                        .putCommits(partitionId, Commit.newBuilder().setMillis(millis).build()));
     }
 
     @Test

@@ -68,7 +68,7 @@ final class FetchApiTest {
     private void handle(Request request, Connection connection) {
         handler.complete(Thread.currentThread());
         var asked = (FetchRequestData) request.body().orElseThrow().data();
-        new FetchApi(broker.topics(), memory).answer(request, asked, connection);
+        new FetchApi(broker.topics(), memory).respond(request, asked, connection);
     }
 
     private static void append(Partition partition, Compression codec) {
@@ -122,7 +122,7 @@ final class FetchApiTest {
     }
 
     @Test
-    void returnsTheRecordsFromTheOffsetOnAndTheRangeOfTheLog() {
+    void returnsTheRecordsFromTheOffsetOnAndTheRangeOfThePartition() {
         PartitionData result = fetch(request(from("orders", 2))).getFirst();
 
         assertThat(offsets(result)).containsExactly(2L, 3L);

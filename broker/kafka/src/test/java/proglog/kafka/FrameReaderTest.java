@@ -38,7 +38,7 @@ final class FrameReaderTest {
     private final class Sender implements FrameReader.Receiver {
         final EmbeddedChannel channel = new EmbeddedChannel();
         final List<Integer> lengths = new ArrayList<>();
-        final Deque<Runnable> unanswered = new ArrayDeque<>();
+        final Deque<Runnable> inFlight = new ArrayDeque<>();
         boolean hasEnded;
 
         Sender() {
@@ -53,7 +53,7 @@ final class FrameReaderTest {
         public void receive(ByteBuf request, MemoryPool.Share share, Runnable done) {
             lengths.add(request.readableBytes());
             request.release();
-            unanswered.add(() -> {
+            inFlight.add(() -> {
                 share.close();
                 done.run();
             });
@@ -76,8 +76,8 @@ final class FrameReaderTest {
             channel.writeInbound(Unpooled.wrappedBuffer(new byte[sent]));
         }
 
-        void answer() {
-            unanswered.remove().run();
+        void respond() {
+            inFlight.remove().run();
             channel.runPendingTasks();
         }
     }
@@ -112,7 +112,7 @@ final class FrameReaderTest {
         assertThat(second.lengths).isEmpty();
         assertThat(smaller.lengths).hasSize(1);
 
-        first.answer();
+        first.respond();
         second.channel.runPendingTasks();
         assertThat(second.lengths).containsExactly(TOTAL);
         assertThat(second.channel.config().isAutoRead()).isTrue();
@@ -126,7 +126,7 @@ final class FrameReaderTest {
         assertThat(client.lengths).hasSize(8);
         assertThat(client.hasEnded).isFalse();
 
-        client.answer();
+        client.respond();
         assertThat(client.lengths).hasSize(9);
         assertThat(client.hasEnded).isTrue();
     }
@@ -149,7 +149,7 @@ final class FrameReaderTest {
         }
         for (int round = 0; round < senders.size(); round++) {
             pass(Limits.GRACE);
-            senders.stream().filter(one -> !one.unanswered.isEmpty()).forEach(Sender::answer);
+            senders.stream().filter(one -> !one.inFlight.isEmpty()).forEach(Sender::respond);
         }
 
         assertThat(senders).allMatch(sender -> sender.lengths.equals(List.of(TOTAL)));
@@ -207,7 +207,7 @@ final class FrameReaderTest {
         client.send(MIB);
         assertThat(budget.free()).isEqualTo(TOTAL);
 
-        client.answer();
+        client.respond();
         assertThat(client.lengths).containsExactly(100, MIB);
     }
 
@@ -220,7 +220,7 @@ final class FrameReaderTest {
     }
 
     @Test
-    void refusesARequestThatIsAllEmptyNames() {
+    void rejectsARequestThatIsAllEmptyNames() {
         DescribeGroupsRequestData names =
                 new DescribeGroupsRequestData()
                         .setGroups(Collections.nCopies(Limits.FIELDS_OF_A_REQUEST, ""));

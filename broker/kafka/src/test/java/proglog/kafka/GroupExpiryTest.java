@@ -64,7 +64,7 @@ final class GroupExpiryTest {
     }
 
     @Test
-    void deletesTheCommitsOfADeletedLog() {
+    void deletesTheCommitsOfADeletedPartition() {
         Group group =
                 GroupExpiry.dated(
                         Group.newBuilder().putCommits(1, COMMIT).putCommits(2, COMMIT), DAY);

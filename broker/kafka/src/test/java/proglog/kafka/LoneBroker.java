@@ -83,8 +83,8 @@ record LoneBroker(Topics topics, Parts parts) implements AutoCloseable {
 
     /// Creates a topic with one partition, and returns that partition.
     Partition create(String topic, Map<String, String> settings) {
-        LogState log = topics.create(topic, 0, 1, settings, deadline()).getFirst();
-        return topics.led(log).orElseThrow();
+        LogState partition = topics.create(topic, 0, 1, settings, deadline()).getFirst();
+        return topics.led(partition).orElseThrow();
     }
 
     @Override

@@ -14,13 +14,17 @@ final class ReplicasApiTest {
     @EnumSource(names = {"PHASE_FENCED", "PHASE_JOINING"})
     void listsAMoveWithItsJoiningAndLeavingReplicas(Phase phase) {
         Brokers brokers = new Brokers(List.of());
-        LogState.Builder log = LogState.newBuilder();
-        log.addCopiesBuilder().setNode("node-1").setPhase(Phase.PHASE_FOUNDER);
-        assertThat(ReplicasApi.reassignment(log.build(), brokers)).isEmpty();
+        LogState.Builder partition = LogState.newBuilder();
+        partition.addCopiesBuilder().setNode("node-1").setPhase(Phase.PHASE_FOUNDER);
+        assertThat(ReplicasApi.reassignment(partition.build(), brokers)).isEmpty();
 
-        log.addCopiesBuilder().setNode("node-2").setPhase(phase);
-        log.addCopiesBuilder().setNode("node-3").setPhase(Phase.PHASE_VOTER).setIsLeaving(true);
-        var move = ReplicasApi.reassignment(log.build(), brokers).orElseThrow();
+        partition.addCopiesBuilder().setNode("node-2").setPhase(phase);
+        partition
+                .addCopiesBuilder()
+                .setNode("node-3")
+                .setPhase(Phase.PHASE_VOTER)
+                .setIsLeaving(true);
+        var move = ReplicasApi.reassignment(partition.build(), brokers).orElseThrow();
 
         assertThat(move.replicas()).containsExactly(1, 2, 3);
         assertThat(move.addingReplicas()).containsExactly(2);

@@ -11,7 +11,7 @@ import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
 
 /// A [GroupStore] without Raft: the test decides who leads and when changes commit. It is in this
-/// package because only named logs may create a store. For one thread only.
+/// package because only partitions may create a store. For one thread only.
 public final class ScriptedGroups {
 
     private final GroupStore.State state = new GroupStore.State();

@@ -12,9 +12,9 @@ import proglog.LogUnavailableException;
 import proglog.consensus.BatchView;
 import proglog.grpc.RejectedException;
 
-/// A valid record batch of a Kafka producer, on its way into a named log. Not thread-safe.
+/// A valid record batch of a Kafka producer, on its way into a partition. Not thread-safe.
 ///
-/// The log stores the batch as it was sent, compressed or not, with the base offset 0. So the
+/// The partition stores the batch as it was sent, compressed or not, with the base offset 0. So the
 /// batch's first byte is 0, which distinguishes it from an envelope. It becomes a Raft command in
 /// the array in which it arrived. A follower reads only the header, and a fetch returns the stored
 /// bytes. Only a reader of envelopes decompresses the batch again.
@@ -53,7 +53,7 @@ public final class KafkaBatch {
     /// greatest timestamp in that header.
     ///
     /// @param limit of the records' weight, and so of the memory that the check takes
-    /// @param allNodesReadIt whether the log may store the batch as it was sent
+    /// @param allNodesReadIt whether the partition may store the batch as it was sent
     public static KafkaBatch validate(ByteBuffer sent, long limit, boolean allNodesReadIt) {
         KafkaHeader header = new KafkaHeader(sent.slice());
         boolean isRegular = true;
@@ -98,7 +98,7 @@ public final class KafkaBatch {
         return hasOnlyKeyed;
     }
 
-    /// Whether the log stores these bytes, and not envelopes.
+    /// Whether the partition stores these bytes, and not envelopes.
     public boolean isStoredAsSent() {
         return isStoredAsSent;
     }

@@ -14,7 +14,7 @@ import proglog.consensus.CommandLog;
 import proglog.consensus.StoredEntry;
 import proglog.loadbalance.Message;
 
-/// The records of one Raft entry of a named log. Fetches, the cleaner and `inspect` all decode
+/// The records of one Raft entry of a partition. Fetches, the cleaner and `inspect` all decode
 /// entries with it. Chapter 8's cursor, which serves every kind of log, asks [KafkaBatch#unpack].
 /// Immutable.
 ///

@@ -9,80 +9,85 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
-/// Reads and changes what the catalogue says about the replicas of a log.
+/// Reads and changes what the catalogue says about the replicas of a partition.
 final class Assignments {
 
-    /// The replicas of each log, in a cluster with at least this many nodes.
+    /// The replicas of each partition, in a cluster with at least this many nodes.
     static final int REPLICATION_FACTOR = 3;
 
     private Assignments() {}
 
-    /// The name of the Raft group of `log`.
-    static String group(LogState log) {
-        return "log-" + Long.toHexString(log.getId()) + "-" + log.getGeneration();
+    /// The name of the Raft group of `partition`.
+    static String group(LogState partition) {
+        return "log-" + Long.toHexString(partition.getId()) + "-" + partition.getGeneration();
     }
 
-    /// Which cluster has created the log `id`.
+    /// Which cluster has created the partition `id`.
     static int origin(long id) {
         return (int) (id >>> Integer.SIZE);
     }
 
-    static Optional<CopyState> on(LogState log, String node) {
-        return log.getCopiesList().stream().filter(copy -> copy.getNode().equals(node)).findAny();
+    static Optional<CopyState> on(LogState partition, String node) {
+        return partition.getCopiesList().stream()
+                .filter(replica -> replica.getNode().equals(node))
+                .findAny();
     }
 
-    /// The replicas of `log` that are not leaving, the preferred leader first.
-    static List<CopyState> staying(LogState log) {
-        return log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).toList();
+    /// The replicas of `partition` that are not leaving, the preferred leader first.
+    static List<CopyState> staying(LogState partition) {
+        return partition.getCopiesList().stream()
+                .filter(replica -> !replica.getIsLeaving())
+                .toList();
     }
 
     /// Whether the replica has all that a voter should have, unless it lags.
-    static boolean votes(CopyState copy) {
-        return copy.getPhase() == Phase.PHASE_FOUNDER || copy.getPhase() == Phase.PHASE_VOTER;
+    static boolean votes(CopyState replica) {
+        return replica.getPhase() == Phase.PHASE_FOUNDER || replica.getPhase() == Phase.PHASE_VOTER;
     }
 
     /// Whether the replica leaves before it has become a voter, because its move was cancelled.
-    static boolean isWithdrawn(CopyState copy) {
-        return copy.getIsLeaving() && !votes(copy);
+    static boolean isWithdrawn(CopyState replica) {
+        return replica.getIsLeaving() && !votes(replica);
     }
 
-    /// `log` with `change` applied to its replica on `node`.
-    static LogState with(LogState log, String node, Consumer<CopyState.Builder> change) {
-        LogState.Builder changed = log.toBuilder();
+    /// `partition` with `change` applied to its replica on `node`.
+    static LogState with(LogState partition, String node, Consumer<CopyState.Builder> change) {
+        LogState.Builder changed = partition.toBuilder();
         changed.getCopiesBuilderList().stream()
-                .filter(copy -> copy.getNode().equals(node))
+                .filter(replica -> replica.getNode().equals(node))
                 .forEach(change);
         return changed.build();
     }
 
-    /// `log` with its replica on `node` as the preferred leader, if it has one there.
-    static LogState preferring(LogState log, String node) {
-        List<CopyState> copies = new ArrayList<>(log.getCopiesList());
-        copies.sort(Comparator.comparing(copy -> !copy.getNode().equals(node)));
-        return log.toBuilder().clearCopies().addAllCopies(copies).build();
+    /// `partition` with its replica on `node` as the preferred leader, if it has one there.
+    static LogState preferring(LogState partition, String node) {
+        List<CopyState> replicas = new ArrayList<>(partition.getCopiesList());
+        replicas.sort(Comparator.comparing(replica -> !replica.getNode().equals(node)));
+        return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
     }
 
-    /// `log` in which `seen` has moved on to `phase`, unless that replica has changed meanwhile.
-    static LogState advanced(LogState log, CopyState seen, Phase phase) {
+    /// `partition` in which `seen` has moved on to `phase`, unless that replica has changed
+    /// meanwhile.
+    static LogState advanced(LogState partition, CopyState seen, Phase phase) {
         return with(
-                log,
+                partition,
                 seen.getNode(),
-                copy -> {
-                    if (copy.getTicket() == seen.getTicket()
-                            && copy.getPhase() == seen.getPhase()) {
-                        copy.setPhase(phase);
+                replica -> {
+                    if (replica.getTicket() == seen.getTicket()
+                            && replica.getPhase() == seen.getPhase()) {
+                        replica.setPhase(phase);
                     }
                 });
     }
 
-    /// `log` without the replica on `node`, if that replica is leaving.
-    static LogState without(LogState log, String node) {
-        return log.toBuilder()
+    /// `partition` without the replica on `node`, if that replica is leaving.
+    static LogState without(LogState partition, String node) {
+        return partition.toBuilder()
                 .clearCopies()
                 .addAllCopies(
-                        log.getCopiesList().stream()
-                                .filter(copy ->
-                                        !copy.getNode().equals(node) || !copy.getIsLeaving())
+                        partition.getCopiesList().stream()
+                                .filter(replica ->
+                                        !replica.getNode().equals(node) || !replica.getIsLeaving())
                                 .toList())
                 .build();
     }

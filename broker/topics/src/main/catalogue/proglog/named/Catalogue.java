@@ -14,7 +14,7 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Reseed;
 
-/// Which named logs exist, as far as this node has applied the default log or has heard from
+/// Which partitions exist, as far as this node has applied the default log or has heard from
 /// another node that has applied more. Thread-safe; only one thread applies commands.
 ///
 /// The catalogue's commands and its snapshot section stop an older node, which would otherwise lose
@@ -36,7 +36,7 @@ final class Catalogue {
         return state;
     }
 
-    /// Whether a log was ever created.
+    /// Whether a partition was ever created.
     boolean isInUse() {
         return state.getPlacement() != 0;
     }
@@ -45,9 +45,9 @@ final class Catalogue {
         return Optional.ofNullable(state.getLogsMap().get(name));
     }
 
-    /// The present state of `log`; empty if it is deleted.
-    Optional<LogState> current(LogState log) {
-        return find(log.getName()).filter(now -> now.getId() == log.getId());
+    /// The present state of `partition`; empty if it is deleted.
+    Optional<LogState> current(LogState partition) {
+        return find(partition.getName()).filter(now -> now.getId() == partition.getId());
     }
 
     static Bytes command(Change change) {
@@ -60,45 +60,48 @@ final class Catalogue {
         if (change.hasReseed()) {
             before.getLogsMap()
                     .values()
-                    .forEach(log -> reseed(after, log, change.getReseed(), index));
+                    .forEach(partition -> reseed(after, partition, change.getReseed(), index));
             return after.build();
         }
-        List<LogState> logs = new ArrayList<>(change.getPutList());
-        logs.addAll(change.getDeleteList());
-        if (logs.stream().anyMatch(log -> revision(before, log.getName()) != log.getRevision())
+        List<LogState> partitions = new ArrayList<>(change.getPutList());
+        partitions.addAll(change.getDeleteList());
+        if (partitions.stream()
+                        .anyMatch(partition ->
+                                revision(before, partition.getName()) != partition.getRevision())
                 || (change.hasPlacement() && change.getPlacement() != before.getPlacement())) {
             return before;
         }
         if (change.hasPlacement()) {
-            after.setPlacement(index).setOrigin(Assignments.origin(logs.getFirst().getId()));
+            after.setPlacement(index).setOrigin(Assignments.origin(partitions.getFirst().getId()));
         }
-        for (LogState log : change.getPutList()) {
-            after.putLogs(log.getName(), log.toBuilder().setRevision(index).build());
-            after.setFormat(Math.max(after.getFormat(), new TopicSettings(log).format()));
+        for (LogState partition : change.getPutList()) {
+            after.putLogs(partition.getName(), partition.toBuilder().setRevision(index).build());
+            after.setFormat(Math.max(after.getFormat(), new TopicSettings(partition).format()));
         }
-        change.getDeleteList().forEach(log -> after.removeLogs(log.getName()));
+        change.getDeleteList().forEach(partition -> after.removeLogs(partition.getName()));
         return after.build();
     }
 
-    /// The revision of the log `name`; 0 if there is no such log.
+    /// The revision of the partition `name`; 0 if there is no such partition.
     static long revision(CatalogueState all, String name) {
         return all.getLogsOrDefault(name, LogState.getDefaultInstance()).getRevision();
     }
 
-    private static void reseed(CatalogueState.Builder all, LogState log, Reseed seed, long index) {
-        if (seed.getKeepsOnly() && !seed.getIdsList().contains(log.getId())) {
-            all.removeLogs(log.getName());
+    private static void reseed(
+            CatalogueState.Builder all, LogState partition, Reseed seed, long index) {
+        if (seed.getKeepsOnly() && !seed.getIdsList().contains(partition.getId())) {
+            all.removeLogs(partition.getName());
         } else {
             all.putLogs(
-                    log.getName(),
-                    seeded(log, seed.getNode()).toBuilder().setRevision(index).build());
+                    partition.getName(),
+                    seeded(partition, seed.getNode()).toBuilder().setRevision(index).build());
         }
     }
 
-    /// `log` in a new generation that starts from its files on `node`.
-    static LogState seeded(LogState log, String node) {
-        return log.toBuilder()
-                .setGeneration(log.getGeneration() + 1)
+    /// `partition` in a new generation that starts from its files on `node`.
+    static LogState seeded(LogState partition, String node) {
+        return partition.toBuilder()
+                .setGeneration(partition.getGeneration() + 1)
                 .clearFounders()
                 .clearCopies()
                 .addCopies(
@@ -145,15 +148,15 @@ final class Catalogue {
         change(CatalogueState.parseFrom(snapshot));
     }
 
-    /// Whether `change` stores or deletes logs.
-    static boolean isAboutLogs(Change change) {
+    /// Whether `change` stores or deletes partitions.
+    static boolean isAboutPartitions(Change change) {
         return change.getPutCount() + change.getDeleteCount() > 0;
     }
 
     private static Change decode(ByteBuffer command) {
         try {
             Change change = Change.parseFrom(command);
-            if (!isAboutLogs(change) && !change.hasReseed()) {
+            if (!isAboutPartitions(change) && !change.hasReseed()) {
                 throw new CorruptLogException("a change of the catalogue is of a later version");
             }
             return change;

@@ -7,7 +7,7 @@ import proglog.consensus.ConsensusConfig;
 import proglog.named.v1.LogState;
 import proglog.storage.SegmentedLogConfig;
 
-/// The settings that decide which records a log keeps. Immutable.
+/// The settings that decide which records a partition keeps. Immutable.
 ///
 /// @param retainBytes the size limit of retention, or [Long#MAX_VALUE] for no limit
 /// @param tombstoneRetention how long a tombstone is kept after the first cleaning that saw it
@@ -27,17 +27,19 @@ record CleanupPolicy(
 
     private static final long MIN_SEGMENT_BYTES = 64 << 10;
 
-    /// The policy of `log` on a node whose segments have at most `segmentBytes`.
-    static CleanupPolicy of(LogState log, long segmentBytes) {
-        TopicSettings settings = new TopicSettings(log);
+    /// The policy of `partition` on a node whose segments have at most `segmentBytes`.
+    static CleanupPolicy of(LogState partition, long segmentBytes) {
+        TopicSettings settings = new TopicSettings(partition);
         boolean compacts = settings.compacts();
         boolean deletes = settings.deletes();
         long chosenBytes = Math.max(MIN_SEGMENT_BYTES, settings.number("segment.bytes"));
         return new CleanupPolicy(
                 compacts,
-                deletes && log.getRetainBytes() != 0 ? log.getRetainBytes() : Long.MAX_VALUE,
-                deletes && log.getRetainMillis() != 0
-                        ? Duration.ofMillis(log.getRetainMillis())
+                deletes && partition.getRetainBytes() != 0
+                        ? partition.getRetainBytes()
+                        : Long.MAX_VALUE,
+                deletes && partition.getRetainMillis() != 0
+                        ? Duration.ofMillis(partition.getRetainMillis())
                         : SegmentedLogConfig.FOREVER,
                 Duration.ofMillis(settings.number("delete.retention.ms")),
                 Duration.ofMillis(settings.number("min.compaction.lag.ms")),

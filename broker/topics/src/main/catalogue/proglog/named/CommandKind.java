@@ -10,10 +10,10 @@ import proglog.Bytes;
 /// | 1 | chapter 8 | a batch of values | the log's own state, without positions |
 /// | 2 | chapter 8 | a consumer's position | the log's own state |
 /// | 3 | the default log | a change of the [Catalogue] | the catalogue |
-/// | 4 | a named log | | producers and times, in [ReplicaState] |
+/// | 4 | a partition | | producers and times, in [ReplicaState] |
 /// | 5 | chapter 8 | a packed batch, which here is a [KafkaBatch] | |
 /// | 6 | `kafka:groups` | a change of a group | the [GroupStore] |
-/// | 7 | a named log | a trim offset | the greatest one |
+/// | 7 | a partition | a trim offset | the greatest one |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;

@@ -10,12 +10,13 @@ import proglog.named.v1.Commit;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 
-/// Where recoveries and restores have truncated a log, after which its offsets were used again.
-/// Immutable.
+/// Where recoveries and restores have truncated a partition, after which its offsets were used
+/// again. Immutable.
 ///
 /// Kafka's leader epoch is the Raft term. Raft never truncates what a consumer has read, so only
-/// the first term of each generation matters: it is the *epoch* of the log until the next recovery.
-/// A position that was reached in an earlier epoch is valid up to the end that the log had then.
+/// the first term of each generation matters: it is the *epoch* of the partition until the next
+/// recovery. A position that was reached in an earlier epoch is valid up to the end that the
+/// partition had then.
 ///
 /// ```text
 ///   epoch 0    0 ──────── 100 ─ ─ ─ ─ 200     lost; a consumer is at 200
@@ -29,46 +30,46 @@ public final class History {
     private static final Instant FIRST_EPOCH = Instant.parse("2024-01-01T00:00:00Z");
     private static final String SEEDING = "seeding"; // the id of no Raft group
 
-    private final LogState log;
+    private final LogState partition;
 
-    private History(LogState log) {
-        this.log = log;
+    private History(LogState partition) {
+        this.partition = partition;
     }
 
-    /// The history of `log`, as the catalogue has it.
-    public static History of(LogState log) {
-        return new History(log);
+    /// The history of `partition`, as the catalogue has it.
+    public static History of(LogState partition) {
+        return new History(partition);
     }
 
-    /// Makes the stopped replica with `config` the only voter of the present generation of `log`.
-    /// The call may be retried until the catalogue has the result.
-    static Recovery begin(LogState log, ConsensusConfig config) throws IOException {
+    /// Makes the stopped replica with `config` the only voter of the present generation of
+    /// `partition`. The call may be retried until the catalogue has the result.
+    static Recovery begin(LogState partition, ConsensusConfig config) throws IOException {
         Instant now = Instant.now();
         long seconds = now.getEpochSecond() - FIRST_EPOCH.getEpochSecond();
         new DirectoryOwner(SEEDING, config.self().name()).write(config.directory());
         NodeFiles.Held held =
                 new NodeFiles(config.directory())
-                        .recoverInTerm(config, Assignments.group(log), seconds);
+                        .recoverInTerm(config, Assignments.group(partition), seconds);
         return Recovery.newBuilder()
-                .setGeneration(log.getGeneration())
+                .setGeneration(partition.getGeneration())
                 .setEpoch(Math.toIntExact(held.term()))
                 .setEnd(held.offsets().next())
                 .setMillis(now.toEpochMilli())
                 .build();
     }
 
-    /// The log with `recovery`, unless it has one of that generation.
+    /// The partition with `recovery`, unless it has one of that generation.
     LogState with(Recovery recovery) {
         return last().getGeneration() == recovery.getGeneration()
-                ? log
-                : log.toBuilder().addRecoveries(recovery).build();
+                ? partition
+                : partition.toBuilder().addRecoveries(recovery).build();
     }
 
     /// The last recovery; all its numbers are 0 if there was none.
     Recovery last() {
-        return log.getRecoveriesCount() == 0
+        return partition.getRecoveriesCount() == 0
                 ? Recovery.getDefaultInstance()
-                : log.getRecoveriesList().getLast();
+                : partition.getRecoveriesList().getLast();
     }
 
     /// The present epoch; 0 until the first recovery.
@@ -76,17 +77,17 @@ public final class History {
         return last().getEpoch();
     }
 
-    /// The lowest offset from which the log may differ from what a consumer has read in the leader
-    /// epoch `seen`; empty if the log was not recovered since.
+    /// The lowest offset from which the partition may differ from what a consumer has read in the
+    /// leader epoch `seen`; empty if the partition was not recovered since.
     public OptionalLong divergence(int seen) {
-        return log.getRecoveriesList().stream()
+        return partition.getRecoveriesList().stream()
                 .filter(recovery -> recovery.getEpoch() > seen)
                 .mapToLong(Recovery::getEnd)
                 .min();
     }
 
     /// What `commit` means in the present epoch. The stored commit is never rewritten, so it does
-    /// not matter when the group returns, or from which moment the groups' own log is.
+    /// not matter when the group returns, or from which moment the groups' own partition is.
     public Commit current(Commit commit) {
         OptionalLong end = divergence(epochOf(commit));
         if (end.isEmpty()) {

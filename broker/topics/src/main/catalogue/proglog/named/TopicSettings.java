@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import proglog.logs.v1.Retention;
 import proglog.named.v1.LogState;
 
-/// The settings of the topic of which `log` is a partition. [SettingRule] lists them. Immutable.
+/// The settings of the topic of `partition`. [SettingRule] lists them. Immutable.
 ///
-/// The retention also has fields of its own in `log`. Those fields decide, because a node of an
-/// earlier version changes only them. A parameter `usual` is a log with the node's default
+/// The retention also has fields of its own in `partition`. Those fields decide, because a node of
+/// an earlier version changes only them. A parameter `usual` is a partition with the node's default
 /// retention.
-record TopicSettings(LogState log) {
+record TopicSettings(LogState partition) {
 
     private static final String AGE = "retention.ms";
     private static final String BYTES = "retention.bytes";
@@ -22,8 +22,8 @@ record TopicSettings(LogState log) {
 
     /// The chosen value of a setting other than the retention, or else its default.
     String text(String name) {
-        if (log.containsSettings(name)) {
-            return log.getSettingsOrThrow(name);
+        if (partition.containsSettings(name)) {
+            return partition.getSettingsOrThrow(name);
         }
         return TIMESTAMP_LIMITS.contains(name)
                 ? text("message.timestamp.difference.max.ms") // Kafka 3's setting for both
@@ -35,7 +35,7 @@ record TopicSettings(LogState log) {
     }
 
     boolean compacts() {
-        return log.getSettingsOrDefault("cleanup.policy", "").contains("compact");
+        return partition.getSettingsOrDefault("cleanup.policy", "").contains("compact");
     }
 
     boolean deletes() {
@@ -43,30 +43,30 @@ record TopicSettings(LogState log) {
     }
 
     boolean usesAppendTime() {
-        return log.getSettingsOrDefault("message.timestamp.type", "").equals("LogAppendTime");
+        return partition.getSettingsOrDefault("message.timestamp.type", "").equals("LogAppendTime");
     }
 
     /// The topic's own limit; without one, only the limits of each port hold.
     long maxMessageBytes() {
-        return log.containsSettings("max.message.bytes")
+        return partition.containsSettings("max.message.bytes")
                 ? number("max.message.bytes")
                 : Long.MAX_VALUE;
     }
 
-    /// The [LogFormat] that a node must read to have a replica.
+    /// The [ClusterFormat] that a node must read to have a replica.
     int format() {
-        return compacts() || usesAppendTime() ? LogFormat.SETTINGS : 0;
+        return compacts() || usesAppendTime() ? ClusterFormat.SETTINGS : 0;
     }
 
     /// The settings that were chosen, in a new map. A retention that is not the usual one counts as
     /// chosen.
     Map<String, String> chosen(LogState usual) {
-        Map<String, String> chosen = new TreeMap<>(log.getSettingsMap());
-        if (limit(chosen, AGE, usual.getRetainMillis()) != log.getRetainMillis()) {
-            chosen.put(AGE, shown(log.getRetainMillis()));
+        Map<String, String> chosen = new TreeMap<>(partition.getSettingsMap());
+        if (limit(chosen, AGE, usual.getRetainMillis()) != partition.getRetainMillis()) {
+            chosen.put(AGE, shown(partition.getRetainMillis()));
         }
-        if (limit(chosen, BYTES, usual.getRetainBytes()) != log.getRetainBytes()) {
-            chosen.put(BYTES, shown(log.getRetainBytes()));
+        if (limit(chosen, BYTES, usual.getRetainBytes()) != partition.getRetainBytes()) {
+            chosen.put(BYTES, shown(partition.getRetainBytes()));
         }
         return chosen;
     }
@@ -83,7 +83,7 @@ record TopicSettings(LogState log) {
                         "segment.bytes",
                         String.valueOf(segmentBytes),
                         "min.insync.replicas",
-                        log.getCopiesCount() == 1 ? "1" : "2");
+                        partition.getCopiesCount() == 1 ? "1" : "2");
         return Stream.concat(
                         SettingRule.ALL.stream(),
                         SettingRule.REMOVED.stream()
@@ -108,12 +108,12 @@ record TopicSettings(LogState log) {
         change.accept(chosen);
         // A later version may have stored a value that this one does not know.
         chosen.replaceAll((name, value) ->
-                value.equals(log.getSettingsMap().get(name))
+                value.equals(partition.getSettingsMap().get(name))
                         ? value
                         : SettingRule.of(name).check(value));
         TopicSettings after =
                 new TopicSettings(
-                        log.toBuilder()
+                        partition.toBuilder()
                                 .clearSettings()
                                 .putAllSettings(chosen)
                                 .setRetainMillis(limit(chosen, AGE, usual.getRetainMillis()))
@@ -126,16 +126,15 @@ record TopicSettings(LogState log) {
         return after;
     }
 
-    /// Gives `partition` these settings. The log of the consumer groups gets only the retention.
-    LogState.Builder copyTo(LogState.Builder partition) {
-        return partition
-                .clearSettings()
+    /// Gives `target` these settings. The partition of the consumer groups gets only the retention.
+    LogState.Builder copyTo(LogState.Builder target) {
+        return target.clearSettings()
                 .putAllSettings(
-                        partition.getName().equals(LogNames.GROUPS)
+                        target.getName().equals(PartitionNames.GROUPS)
                                 ? Map.of()
-                                : log.getSettingsMap())
-                .setRetainMillis(log.getRetainMillis())
-                .setRetainBytes(log.getRetainBytes());
+                                : partition.getSettingsMap())
+                .setRetainMillis(partition.getRetainMillis())
+                .setRetainBytes(partition.getRetainBytes());
     }
 
     /// `settings` together with the limits that are set in `retention`.
@@ -163,7 +162,7 @@ record TopicSettings(LogState log) {
         all.putIfAbsent(name, shown(limit));
     }
 
-    // Kafka writes -1 for no limit, and a log 0.
+    // Kafka writes -1 for no limit, and a partition 0.
     private static long limit(Map<String, String> settings, String name, long otherwise) {
         String text = settings.get(name);
         if (text == null) {

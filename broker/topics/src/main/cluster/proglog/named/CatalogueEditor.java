@@ -86,19 +86,20 @@ record CatalogueEditor(
             return catalogue.state();
         } catch (OutcomeUnknownException _) {
             throw new LogUnavailableException(
-                    "the list of logs is unavailable without a majority of the nodes");
+                    "the catalogue is unavailable without a majority of the nodes");
         }
     }
 
-    /// Edits the log `name` until `wanted` makes no more changes, and returns the result.
+    /// Edits the partition `name` until `wanted` makes no more changes, and returns the result.
     ///
-    /// @param wanted what the log should be in a catalogue; empty if there is none. It may throw
+    /// @param wanted what the partition should be in a catalogue; empty if there is none. It may
+    ///   throw
     Optional<LogState> edit(
             String name, Function<CatalogueState, Optional<LogState>> wanted, Deadline asked) {
         UnaryOperator<CatalogueState> whole =
                 all ->
                         wanted.apply(all)
-                                .map(log -> all.toBuilder().putLogs(name, log).build())
+                                .map(partition -> all.toBuilder().putLogs(name, partition).build())
                                 .orElse(all);
         return Optional.ofNullable(edit(name, whole, false, asked).getLogsMap().get(name));
     }
@@ -117,7 +118,7 @@ record CatalogueEditor(
             try {
                 CatalogueState all = current(deadline);
                 Change change = change(all, wanted.apply(all), isOfTopic);
-                if (!Catalogue.isAboutLogs(change)) {
+                if (!Catalogue.isAboutPartitions(change)) {
                     return all;
                 }
                 mayHaveChanged = true;
@@ -133,30 +134,31 @@ record CatalogueEditor(
         }
     }
 
-    /// Applies `change` to `log`, unless the log was deleted or has a new generation.
-    void edit(LogState log, UnaryOperator<LogState> change) {
+    /// Applies `change` to `partition`, unless the partition was deleted or has a new generation.
+    void edit(LogState partition, UnaryOperator<LogState> change) {
         edits.make(
-                log,
+                partition,
                 change,
                 wanted -> {
-                    var _ = edit(log.getName(), wanted, false, Deadline.never());
+                    var _ = edit(partition.getName(), wanted, false, Deadline.never());
                 });
     }
 
     private static Change change(CatalogueState before, CatalogueState after, boolean isOfTopic) {
         Change.Builder change = Change.newBuilder();
-        boolean addsCopy = false;
-        for (LogState log : after.getLogsMap().values()) {
-            LogState was = before.getLogsOrDefault(log.getName(), LogState.getDefaultInstance());
-            if (!log.equals(was)) {
-                change.addPut(log);
-                addsCopy |= log.getCopiesCount() > was.getCopiesCount();
+        boolean addsReplica = false;
+        for (LogState partition : after.getLogsMap().values()) {
+            LogState was =
+                    before.getLogsOrDefault(partition.getName(), LogState.getDefaultInstance());
+            if (!partition.equals(was)) {
+                change.addPut(partition);
+                addsReplica |= partition.getCopiesCount() > was.getCopiesCount();
             }
         }
         before.getLogsMap().values().stream()
-                .filter(log -> !after.containsLogs(log.getName()))
+                .filter(partition -> !after.containsLogs(partition.getName()))
                 .forEach(change::addDelete);
-        return (addsCopy || isOfTopic ? change.setPlacement(before.getPlacement()) : change)
+        return (addsReplica || isOfTopic ? change.setPlacement(before.getPlacement()) : change)
                 .build();
     }
 

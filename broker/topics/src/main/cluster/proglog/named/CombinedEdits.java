@@ -15,25 +15,25 @@ import proglog.named.v1.LogState;
 /// Merges the edits that a node's replicas make at the same time into one change of the catalogue.
 /// Thread-safe.
 ///
-/// Each replica of a new topic edits its log. One by one, hundreds of partitions would each take a
-/// Raft entry on each node, and more when two nodes edit the same log.
+/// Each replica of a new topic edits its partition. One by one, hundreds of partitions would each
+/// take a Raft entry on each node, and more when two nodes edit the same partition.
 final class CombinedEdits {
 
     private record Edit(
-            LogState log, UnaryOperator<LogState> change, CompletableFuture<Void> done) {}
+            LogState partition, UnaryOperator<LogState> change, CompletableFuture<Void> done) {}
 
     private final BlockingQueue<Edit> waiting = new LinkedBlockingQueue<>();
     private final ReentrantLock committing = new ReentrantLock(true);
 
-    /// Applies `change` to `log`, unless the log was deleted or has a new generation. Waits for the
-    /// commit in progress, and for the next one.
+    /// Applies `change` to `partition`, unless the partition was deleted or has a new generation.
+    /// Waits for the commit in progress, and for the next one.
     ///
     /// @param commit changes the catalogue as its argument says, within a limited time
     void make(
-            LogState log,
+            LogState partition,
             UnaryOperator<LogState> change,
             Consumer<UnaryOperator<CatalogueState>> commit) {
-        Edit own = new Edit(log, change, new CompletableFuture<>());
+        Edit own = new Edit(partition, change, new CompletableFuture<>());
         waiting.add(own);
         List<Edit> edits = new ArrayList<>();
         committing.lock();
@@ -55,8 +55,9 @@ final class CombinedEdits {
         CatalogueState.Builder after = all.toBuilder();
         for (Edit edit : edits) {
             LogState now =
-                    after.getLogsOrDefault(edit.log().getName(), LogState.getDefaultInstance());
-            if (Assignments.group(now).equals(Assignments.group(edit.log()))) {
+                    after.getLogsOrDefault(
+                            edit.partition().getName(), LogState.getDefaultInstance());
+            if (Assignments.group(now).equals(Assignments.group(edit.partition()))) {
                 after.putLogs(now.getName(), edit.change().apply(now));
             }
         }

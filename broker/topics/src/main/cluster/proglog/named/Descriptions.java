@@ -14,10 +14,10 @@ import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.Recovery;
 
-/// Describes logs for people, by one round of reports. Immutable.
+/// Describes partitions for people, by one round of reports. Immutable.
 ///
-/// @param answers by the name of the node
-record Descriptions(Map<String, NodeStatuses.Answer> answers) {
+/// @param responses by the name of the node
+record Descriptions(Map<String, NodeStatuses.Response> responses) {
 
     static Descriptions ask(NodeStatuses reports) {
         return new Descriptions(reports.askAllThatAreUp());
@@ -25,49 +25,50 @@ record Descriptions(Map<String, NodeStatuses.Answer> answers) {
 
     /// The report of `node`; empty if it is down.
     Optional<NodeReport> report(String node) {
-        return Optional.ofNullable(answers.get(node)).flatMap(NodeStatuses.Answer::report);
+        return Optional.ofNullable(responses.get(node)).flatMap(NodeStatuses.Response::report);
     }
 
     /// Sorted by name.
-    List<LogInfo> of(Collection<LogState> logs) {
-        return logs.stream()
-                .sorted(Comparator.comparing(LogState::getName, LogNames.ORDER))
+    List<LogInfo> of(Collection<LogState> partitions) {
+        return partitions.stream()
+                .sorted(Comparator.comparing(LogState::getName, PartitionNames.ORDER))
                 .map(this::of)
                 .toList();
     }
 
-    LogInfo of(LogState log) {
+    LogInfo of(LogState partition) {
         LogInfo.Builder info =
                 LogInfo.newBuilder()
-                        .setName(log.getName())
-                        .setId(log.getId())
+                        .setName(partition.getName())
+                        .setId(partition.getId())
                         .setKnowsSettings(true)
                         .putAllSettings(
-                                new TopicSettings(log).chosen(LogState.getDefaultInstance()))
+                                new TopicSettings(partition).chosen(LogState.getDefaultInstance()))
                         .setRetention(
                                 Retention.newBuilder()
-                                        .setBytes(log.getRetainBytes())
-                                        .setAgeMillis(log.getRetainMillis()));
-        ReplicaSet replicas = new ReplicaSet(log, this::report);
+                                        .setBytes(partition.getRetainBytes())
+                                        .setAgeMillis(partition.getRetainMillis()));
+        ReplicaSet replicas = new ReplicaSet(partition, this::report);
 
-        Recovery recovery = History.of(log).last();
-        if (log.getGeneration() > 0 && recovery.getGeneration() == log.getGeneration()) {
+        Recovery recovery = History.of(partition).last();
+        if (partition.getGeneration() > 0
+                && recovery.getGeneration() == partition.getGeneration()) {
             info.setRecoveredEnd(recovery.getEnd());
         }
         long term = -1;
-        for (CopyState copy :
-                log.getCopiesList().stream()
+        for (CopyState replica :
+                partition.getCopiesList().stream()
                         .sorted(Comparator.comparing(CopyState::getNode))
                         .toList()) {
-            CopyReport report = replicas.report(copy.getNode());
+            CopyReport report = replicas.report(replica.getNode());
             info.addCopiesBuilder()
-                    .setNode(copy.getNode())
-                    .setRole(role(copy))
+                    .setNode(replica.getNode())
+                    .setRole(role(replica))
                     .setNext(report.getNext())
-                    .setProblem(problem(copy, replicas));
+                    .setProblem(problem(replica, replicas));
             if (report.getLeads() && report.getTerm() > term) {
                 term = report.getTerm();
-                info.setLeader(copy.getNode());
+                info.setLeader(replica.getNode());
             }
             if (report.getIsOpen() && report.getNext() >= info.getNext()) {
                 info.setFirst(report.getFirst())
@@ -78,32 +79,32 @@ record Descriptions(Map<String, NodeStatuses.Answer> answers) {
         return info.build();
     }
 
-    private static CopyInfo.Role role(CopyState copy) {
-        if (copy.getIsLeaving()) {
+    private static CopyInfo.Role role(CopyState replica) {
+        if (replica.getIsLeaving()) {
             return CopyInfo.Role.ROLE_LEAVING;
         }
-        return Assignments.votes(copy) ? CopyInfo.Role.ROLE_VOTER : CopyInfo.Role.ROLE_JOINING;
+        return Assignments.votes(replica) ? CopyInfo.Role.ROLE_VOTER : CopyInfo.Role.ROLE_JOINING;
     }
 
-    private static String problem(CopyState copy, ReplicaSet replicas) {
-        String node = copy.getNode();
+    private static String problem(CopyState replica, ReplicaSet replicas) {
+        String node = replica.getNode();
         CopyReport report = replicas.report(node);
         if (replicas.reports().apply(node).isEmpty()) {
             return "the node is down";
         }
         if (!report.getIsOpen() || !report.getProblem().isEmpty()) {
-            return outage(copy, report);
+            return outage(replica, report);
         }
         return replicas.lags(node) ? replicas.progress(node) : "";
     }
 
     /// Why a replica that is closed, or reports a problem, does not work.
-    static String outage(CopyState copy, CopyReport report) {
+    static String outage(CopyState replica, CopyReport report) {
         if (!report.getProblem().isEmpty()) {
             return report.getProblem();
         }
-        return copy.getPhase() == CopyState.Phase.PHASE_FENCED
-                ? "it has no records, and waits for the log's leader"
+        return replica.getPhase() == CopyState.Phase.PHASE_FENCED
+                ? "it has no records, and waits for the partition's leader"
                 : "it is being opened";
     }
 }

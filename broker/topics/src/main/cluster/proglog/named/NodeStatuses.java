@@ -50,7 +50,7 @@ final class NodeStatuses {
     private record Heard(NodeReport report, long askedNanos) {}
 
     /// A node's response: a report, or else why there is none.
-    record Answer(Optional<NodeReport> report, Status status) {
+    record Response(Optional<NodeReport> report, Status status) {
 
         boolean isLate() {
             return status.getCode() == Status.Code.DEADLINE_EXCEEDED;
@@ -85,43 +85,44 @@ final class NodeStatuses {
     }
 
     /// Asks all nodes for a detailed report, and waits for a limited time.
-    Map<String, Answer> askAll() {
+    Map<String, Response> askAll() {
         nodes = cluster.nodes();
-        Map<String, CompletableFuture<Answer>> pending = new TreeMap<>();
+        Map<String, CompletableFuture<Response>> pending = new TreeMap<>();
         nodes.forEach(node -> pending.put(node.name(), ask(node, true)));
-        Map<String, Answer> answers = new TreeMap<>();
-        pending.forEach((name, answer) -> answers.put(name, answer.join()));
-        return answers;
+        Map<String, Response> responses = new TreeMap<>();
+        pending.forEach((name, response) -> responses.put(name, response.join()));
+        return responses;
     }
 
     /// Like [#askAll], but a late node gets more time if it still responds to the polls.
-    Map<String, Answer> askAllThatAreUp() {
-        Map<String, Answer> answers = askAll();
-        Map<String, CompletableFuture<Answer>> late = new TreeMap<>();
-        answers.forEach((name, answer) -> {
-            if (answer.isLate() && latest.containsKey(name)) {
+    Map<String, Response> askAllThatAreUp() {
+        Map<String, Response> responses = askAll();
+        Map<String, CompletableFuture<Response>> late = new TreeMap<>();
+        responses.forEach((name, response) -> {
+            if (response.isLate() && latest.containsKey(name)) {
                 node(name)
                         .ifPresent(
                                 node -> late.put(name, ask(node, true, patience.plus(DETAILED))));
             }
         });
-        late.forEach((name, answer) -> answers.put(name, answer.join()));
-        return answers;
+        late.forEach((name, response) -> responses.put(name, response.join()));
+        return responses;
     }
 
-    private CompletableFuture<Answer> ask(ClusterNode node, boolean isDetailed) {
+    private CompletableFuture<Response> ask(ClusterNode node, boolean isDetailed) {
         return ask(node, isDetailed, isDetailed ? DETAILED : patience);
     }
 
-    private CompletableFuture<Answer> ask(ClusterNode node, boolean isDetailed, Duration timeout) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    private CompletableFuture<Response> ask(
+            ClusterNode node, boolean isDetailed, Duration timeout) {
+        CompletableFuture<Response> response = new CompletableFuture<>();
         long askedNanos = System.nanoTime();
         StreamObserver<NodeReport> listener =
                 new StreamObserver<>() {
                     @Override
                     public void onNext(NodeReport report) {
                         store(node.name(), report, askedNanos);
-                        answer.complete(new Answer(Optional.of(report), Status.OK));
+                        response.complete(new Response(Optional.of(report), Status.OK));
                     }
 
                     @Override
@@ -129,8 +130,8 @@ final class NodeStatuses {
                         if (!isDetailed && !isOnlyBusy(node, failure)) {
                             latest.remove(node.name());
                         }
-                        answer.complete(
-                                new Answer(Optional.empty(), Status.fromThrowable(failure)));
+                        response.complete(
+                                new Response(Optional.empty(), Status.fromThrowable(failure)));
                     }
 
                     @Override
@@ -138,7 +139,7 @@ final class NodeStatuses {
                 };
         if (node.name().equals(self)) {
             listener.onNext(own.apply(isDetailed));
-            return answer;
+            return response;
         }
         // Cancelling a client's call must not cancel this request.
         Context.ROOT.run(() ->
@@ -148,7 +149,7 @@ final class NodeStatuses {
                         .report(
                                 ReportRequest.newBuilder().setIsDetailed(isDetailed).build(),
                                 listener));
-        return answer;
+        return response;
     }
 
     // Readers take no lock, so the order matters. Placement needs the format and the zone of a node
@@ -163,8 +164,8 @@ final class NodeStatuses {
         kafkaAddresses.put(node, report.getKafkaAddr());
     }
 
-    // If a busy node counted as down, the logs that it leads would all hold elections, and those
-    // would make more nodes miss their reports.
+    // If a busy node counted as down, the partitions that it leads would all hold elections, and
+    // those would make more nodes miss their reports.
     private boolean isOnlyBusy(ClusterNode node, Throwable failure) {
         PeerChannel channel = network.channel(node.raftAddress());
         return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
@@ -186,9 +187,9 @@ final class NodeStatuses {
         return Optional.ofNullable(latest.get(node)).map(Heard::report);
     }
 
-    /// The replicas of `log`, by the last reports.
-    ReplicaSet replicas(LogState log) {
-        return new ReplicaSet(log, this::of);
+    /// The replicas of `partition`, by the last reports.
+    ReplicaSet replicas(LogState partition) {
+        return new ReplicaSet(partition, this::of);
     }
 
     /// The reports that are recent, this node's too. After a pause of this process there are none.
@@ -217,36 +218,39 @@ final class NodeStatuses {
         return now - heardNanos.computeIfAbsent(node, _ -> now) > time.toNanos();
     }
 
-    /// The end of `log` on its leader; empty unless one reports in `term` or later.
-    Optional<CatchUp.Mark> leadersEnd(LogState log, long term) {
-        return leader(log)
+    /// The end of `partition` on its leader; empty unless one reports in `term` or later.
+    Optional<CatchUp.Mark> leadersEnd(LogState partition, long term) {
+        return leader(partition)
                 .filter(leader -> leader.term() >= term)
                 .map(leader -> latest.get(leader.name()))
                 .flatMap(heard ->
                         Optional.ofNullable(
-                                        heard.report().getCopiesMap().get(Assignments.group(log)))
+                                        heard.report()
+                                                .getCopiesMap()
+                                                .get(Assignments.group(partition)))
                                 .filter(CopyReport::getLeads)
-                                .map(copy -> new CatchUp.Mark(copy.getNext(), heard.askedNanos())));
+                                .map(replica ->
+                                        new CatchUp.Mark(replica.getNext(), heard.askedNanos())));
     }
 
-    /// Whether all nodes, and former nodes with a replica of `log`, read the [LogFormat] `format`,
-    /// by what each has reported last.
-    boolean allRead(int format, LogState log) {
+    /// Whether all nodes, and former nodes with a replica of `partition`, read the [ClusterFormat]
+    /// `format`, by what each has reported last.
+    boolean allRead(int format, LogState partition) {
         return !nodes.isEmpty()
                 && Stream.concat(
                                 nodes.stream().map(ClusterNode::name),
-                                log.getCopiesList().stream().map(CopyState::getNode))
+                                partition.getCopiesList().stream().map(CopyState::getNode))
                         .allMatch(name -> formats.getOrDefault(name, 0) >= format);
     }
 
-    /// The [LogFormat] of each node of the cluster, where it is known.
+    /// The [ClusterFormat] of each node of the cluster, where it is known.
     Map<String, Integer> formats() {
         Map<String, Integer> known = new TreeMap<>(formats);
         known.keySet().removeIf(name -> node(name).isEmpty());
         return known;
     }
 
-    /// The [LogFormat] that `node` has reported last, to this node or else to another one.
+    /// The [ClusterFormat] that `node` has reported last, to this node or else to another one.
     Optional<Integer> format(String node) {
         return Optional.ofNullable(formats.get(node));
     }
@@ -266,26 +270,27 @@ final class NodeStatuses {
         return kafkaAddresses.getOrDefault(node, "");
     }
 
-    /// The last report about its replica of `log`; empty also if that is not open.
-    Optional<CopyReport> open(LogState log, String node) {
-        return of(node).map(report -> report.getCopiesMap().get(Assignments.group(log)))
+    /// The last report about its replica of `partition`; empty also if that is not open.
+    Optional<CopyReport> open(LogState partition, String node) {
+        return of(node).map(report -> report.getCopiesMap().get(Assignments.group(partition)))
                 .filter(CopyReport::getIsOpen);
     }
 
-    /// Whether `node` has a replica of `log` that could lead, and is not about to stop.
-    boolean isFit(LogState log, String node) {
-        return open(log, node).filter(copy -> copy.getProblem().isEmpty()).isPresent()
+    /// Whether `node` has a replica of `partition` that could lead, and is not about to stop.
+    boolean isFit(LogState partition, String node) {
+        return open(partition, node).filter(replica -> replica.getProblem().isEmpty()).isPresent()
                 && of(node).filter(NodeReport::getIsStopping).isEmpty();
     }
 
-    /// The node that says it leads `log`, in the highest term.
-    Optional<LogLeader> leader(LogState log) {
-        return log.getCopiesList().stream()
-                .flatMap(copy ->
-                        open(log, copy.getNode())
+    /// The node that says it leads `partition`, in the highest term.
+    Optional<PartitionLeader> leader(LogState partition) {
+        return partition.getCopiesList().stream()
+                .flatMap(replica ->
+                        open(partition, replica.getNode())
                                 .filter(CopyReport::getLeads)
-                                .map(report -> new LogLeader(copy.getNode(), report.getTerm()))
+                                .map(report ->
+                                        new PartitionLeader(replica.getNode(), report.getTerm()))
                                 .stream())
-                .max(Comparator.comparingLong(LogLeader::term));
+                .max(Comparator.comparingLong(PartitionLeader::term));
     }
 }

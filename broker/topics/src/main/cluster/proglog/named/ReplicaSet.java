@@ -13,25 +13,25 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 
-/// The replicas of one log, as their nodes report them. Kafka's ISR, the description of a log, the
-/// metrics and readiness all judge a replica here.
+/// The replicas of one partition, as their nodes report them. Kafka's ISR, the description of a
+/// partition, the metrics and readiness all judge a replica here.
 ///
 /// @param reports by the name of the node; empty for a node that does not respond
-record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) {
+record ReplicaSet(LogState partition, Function<String, Optional<NodeReport>> reports) {
 
     /// What `node` says about its replica; nothing is set if it says nothing.
     CopyReport report(String node) {
         return reports.apply(node)
-                .map(said -> said.getCopiesMap().get(Assignments.group(log)))
+                .map(said -> said.getCopiesMap().get(Assignments.group(partition)))
                 .orElse(CopyReport.getDefaultInstance());
     }
 
     private Stream<CopyState> voters() {
-        return log.getCopiesList().stream().filter(Assignments::votes);
+        return partition.getCopiesList().stream().filter(Assignments::votes);
     }
 
     private Stream<CopyReport> all() {
-        return log.getCopiesList().stream().map(copy -> report(copy.getNode()));
+        return partition.getCopiesList().stream().map(replica -> report(replica.getNode()));
     }
 
     boolean hasLeader() {
@@ -63,7 +63,7 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
     /// How many more replicas should be in sync. During a move, the replica that leaves stands in
     /// for the one that joins.
     int missing() {
-        return Math.max(0, Assignments.staying(log).size() - inSync().size());
+        return Math.max(0, Assignments.staying(partition).size() - inSync().size());
     }
 
     /// Whether the replica on `node` is in sync, and fewer than three others are.
@@ -96,7 +96,7 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
     /// Whether the preferred leader could lead, and its node has time for that. While a node opens
     /// its replicas, transfers of leadership would only delay them.
     boolean isPreferredLeaderSettled() {
-        String preferred = log.getCopies(0).getNode();
+        String preferred = partition.getCopies(0).getNode();
         return works(preferred)
                 && reports.apply(preferred)
                         .filter(said -> !said.getIsStopping() && !said.getIsOpening())
@@ -116,7 +116,7 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
     /// Whether a majority of the remaining voters works once the replica on `node` is removed.
     boolean hasMajorityAfterRemoving(String node) {
         return 2 * workingVotersBesides(node)
-                > voters().filter(copy -> !copy.getNode().equals(node)).count();
+                > voters().filter(replica -> !replica.getNode().equals(node)).count();
     }
 
     private long workingVotersBesides(String node) {
@@ -125,16 +125,17 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
                 .count();
     }
 
-    /// Whether the log has no leader and cannot elect one, because too few of its voters work. It
-    /// is false during an election, and while anything is unknown about a voter.
+    /// Whether the partition has no leader and cannot elect one, because too few of its voters
+    /// work. It is false during an election, and while anything is unknown about a voter.
     ///
     /// @param isLost whether a node that does not respond is known to be down
     /// @param hasMoved whether Raft knows most voters at addresses that no node has
     boolean isStranded(Predicate<String> isLost, boolean hasMoved) {
         boolean isKnown =
-                log.getCopiesList().stream()
-                        .filter(copy ->
-                                Assignments.votes(copy) || copy.getPhase() == Phase.PHASE_SEED)
+                partition.getCopiesList().stream()
+                        .filter(replica ->
+                                Assignments.votes(replica)
+                                        || replica.getPhase() == Phase.PHASE_SEED)
                         .map(CopyState::getNode)
                         .allMatch(node ->
                                 reports.apply(node).isEmpty()
@@ -145,7 +146,9 @@ record ReplicaSet(LogState log, Function<String, Optional<NodeReport>> reports) 
         long members =
                 Math.max(
                         voters().count(),
-                        log.getCopiesList().stream().filter(copy -> !copy.getIsLeaving()).count());
+                        partition.getCopiesList().stream()
+                                .filter(replica -> !replica.getIsLeaving())
+                                .count());
         long working = voters().map(CopyState::getNode).filter(this::works).count();
         return isKnown && !hasLeader() && (hasMoved || 2 * working <= members);
     }

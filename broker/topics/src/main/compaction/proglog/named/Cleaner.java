@@ -240,7 +240,7 @@ final class Cleaner {
                             .writeTo(file, slots);
             checked.run();
             boolean isReplaced = engine.replace(part.map(CompactedPart::store), file);
-            logger.debug("log '{}': {} records are left of {}", name, count, offsets);
+            logger.debug("partition '{}': {} records are left of {}", name, count, offsets);
             return isReplaced;
         } finally {
             DurableFiles.deleteDirectory(scratch);
@@ -272,7 +272,8 @@ final class Cleaner {
         if (Uninterruptibles.tryLockUninterruptibly(stepping, patience)) {
             stepping.unlock();
         } else {
-            logger.warn("log '{}' is closed during a cleaning that hangs; check the disk", name);
+            logger.warn(
+                    "partition '{}' is closed during a cleaning that hangs; check the disk", name);
         }
     }
 }

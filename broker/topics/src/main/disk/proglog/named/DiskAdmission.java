@@ -13,7 +13,7 @@ import proglog.consensus.Consensus;
 final class DiskAdmission {
 
     private static final String OTHERS_ARE_FULL =
-            "the disks of too many other nodes are full: delete a log, lower its retention, or"
+            "the disks of too many other nodes are full: delete a topic, lower its retention, or"
                     + " enlarge their volumes";
 
     private final AtomicLong inFlight = new AtomicLong(); // bytes, while there is little room
@@ -56,7 +56,7 @@ final class DiskAdmission {
                 && theirs < DiskSpace.PLENTY_BYTES
                 && (theirs < Math.max(bytes, DiskSpace.LEAST_BYTES)
                         || budget.getAndAdd(-bytes) <= 0)) {
-            return refused(obstacle().orElse(OTHERS_ARE_FULL));
+            return rejected(obstacle().orElse(OTHERS_ARE_FULL));
         }
         long room = disk.isPresent() ? disk.get().room() : DiskSpace.PLENTY_BYTES;
         if (room == DiskSpace.PLENTY_BYTES) {
@@ -64,7 +64,7 @@ final class DiskAdmission {
         }
         if (inFlight.addAndGet(bytes) > room || room < DiskSpace.LEAST_BYTES) {
             inFlight.addAndGet(-bytes);
-            return refused(disk.orElseThrow().refusal());
+            return rejected(disk.orElseThrow().rejection());
         }
         try {
             CompletableFuture<R> result = proposal.get();
@@ -76,7 +76,7 @@ final class DiskAdmission {
         }
     }
 
-    private static <R> CompletableFuture<R> refused(String reason) {
+    private static <R> CompletableFuture<R> rejected(String reason) {
         return CompletableFuture.failedFuture(new LogUnavailableException(reason));
     }
 }

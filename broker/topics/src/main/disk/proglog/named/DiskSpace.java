@@ -10,16 +10,16 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps room on the node's disk for the catalogue, because deleting a log or lowering its
+/// Keeps room on the node's disk for the catalogue, because deleting a topic or lowering its
 /// retention is itself an entry in the default log. Thread-safe; only one thread changes the
 /// reserve.
 ///
 /// ```text
-///   | logs | room for appends | margin: entries on their way | reserve: the file `reserve` |
+///   | data | room for appends | margin: entries on their way | reserve: the file `reserve` |
 /// ```
 ///
-/// Leaders reject appends that would reach the margin, and followers in named logs wait once half
-/// of the margin is used. The reserve is for a disk that another program has filled. Space released
+/// Leaders reject appends that would reach the margin, and partitions' followers wait once half of
+/// the margin is used. The reserve is for a disk that another program has filled. Space released
 /// from the reserve still counts as used, so that no append gets it.
 final class DiskSpace {
 
@@ -61,7 +61,7 @@ final class DiskSpace {
         return new DiskSpace(data, data.toFile()::getUsableSpace, data.toFile().getTotalSpace());
     }
 
-    /// Whether the node keeps a margin and a reserve. A node without named logs needs neither.
+    /// Whether the node keeps a margin and a reserve. A node without partitions needs neither.
     boolean isKept() {
         return isKept;
     }
@@ -91,18 +91,18 @@ final class DiskSpace {
 
     /// Why the node rejects appends; empty while it accepts them.
     Optional<String> obstacle() {
-        return room() < LEAST_BYTES ? Optional.of(refusal()) : Optional.empty();
+        return room() < LEAST_BYTES ? Optional.of(rejection()) : Optional.empty();
     }
 
-    String refusal() {
-        return ("the disk is full, except for %s MiB that are kept for deleting logs: delete a"
-                        + " log, lower its retention, or enlarge the volume")
+    String rejection() {
+        return ("the disk is full, except for %s MiB that are kept for deleting topics: delete a"
+                        + " topic, lower its retention, or enlarge the volume")
                 .formatted((margin + RESERVE_BYTES) >> 20);
     }
 
-    /// Why a replica of a named log may not write entries of `bytes` now; empty if it may.
-    Optional<String> refusal(long bytes) {
-        return bytes > surplus() + margin / 2 ? Optional.of(refusal()) : Optional.empty();
+    /// Why a replica of a partition may not write entries of `bytes` now; empty if it may.
+    Optional<String> rejection(long bytes) {
+        return bytes > surplus() + margin / 2 ? Optional.of(rejection()) : Optional.empty();
     }
 
     /// Keeps a margin from now on, and takes the whole reserve if that leaves the margin free.

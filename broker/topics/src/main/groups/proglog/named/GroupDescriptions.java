@@ -19,16 +19,17 @@ import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Member;
 
-/// Describes consumer groups, with their assignments and committed offsets in some logs. Immutable.
+/// Describes consumer groups, with their assignments and committed offsets in some partitions.
+/// Immutable.
 final class GroupDescriptions {
 
     private final Map<Long, LogState> byId = new HashMap<>();
     private final Set<String> names = new HashSet<>();
 
     GroupDescriptions(List<LogState> shown) {
-        for (LogState log : shown) {
-            byId.put(log.getId(), log);
-            names.add(log.getName());
+        for (LogState partition : shown) {
+            byId.put(partition.getId(), partition);
+            names.add(partition.getName());
         }
     }
 
@@ -53,17 +54,17 @@ final class GroupDescriptions {
         }
         group.getCommitsMap().keySet().stream()
                 .flatMap(id -> Stream.ofNullable(byId.get(id)))
-                .sorted(Comparator.comparing(LogState::getName, LogNames.ORDER))
-                .map(log -> offset(log, group.getCommitsOrThrow(log.getId())))
+                .sorted(Comparator.comparing(LogState::getName, PartitionNames.ORDER))
+                .map(partition -> offset(partition, group.getCommitsOrThrow(partition.getId())))
                 .filter(offset -> offset.getOffset() >= 0)
                 .forEach(info::addOffsets);
         return info.build();
     }
 
-    private static GroupInfo.Offset offset(LogState log, Commit commit) {
+    private static GroupInfo.Offset offset(LogState partition, Commit commit) {
         return GroupInfo.Offset.newBuilder()
-                .setPartition(partition(log.getName()))
-                .setOffset(History.of(log).current(commit).getOffset())
+                .setPartition(partition(partition.getName()))
+                .setOffset(History.of(partition).current(commit).getOffset())
                 .build();
     }
 
@@ -71,15 +72,16 @@ final class GroupDescriptions {
     //   version:int16  topics:int32  { length:int16  name  partitions:int32  { partition:int32 } }
     private List<GroupInfo.Partition> assigned(Member member) {
         ByteBuffer in = member.getAssignment().asReadOnlyByteBuffer();
-        Set<String> logs = new TreeSet<>(LogNames.ORDER);
+        Set<String> partitions = new TreeSet<>(PartitionNames.ORDER);
         try {
             var _ = in.getShort();
             for (int topics = in.getInt(); topics > 0; topics--) {
                 String topic = ByteString.copyFrom(in, in.getShort()).toStringUtf8();
-                for (int partitions = in.getInt(); partitions > 0; partitions--) {
+                for (int count = in.getInt(); count > 0; count--) {
                     int partition = in.getInt();
-                    if (names.contains(topic) && names.contains(LogNames.of(topic, partition))) {
-                        logs.add(LogNames.of(topic, partition));
+                    if (names.contains(topic)
+                            && names.contains(PartitionNames.of(topic, partition))) {
+                        partitions.add(PartitionNames.of(topic, partition));
                     }
                 }
             }
@@ -88,14 +90,14 @@ final class GroupDescriptions {
                     .of(); // a client has written these bytes, and the coordinator does not check
             // them
         }
-        return logs.stream().map(GroupDescriptions::partition).toList();
+        return partitions.stream().map(GroupDescriptions::partition).toList();
     }
 
-    private static GroupInfo.Partition partition(String log) {
+    private static GroupInfo.Partition partition(String name) {
         return GroupInfo.Partition.newBuilder()
-                .setTopic(LogNames.topic(log))
-                .setPartition(LogNames.partition(log))
-                .setLog(log)
+                .setTopic(PartitionNames.topic(name))
+                .setPartition(PartitionNames.index(name))
+                .setLog(name)
                 .build();
     }
 }

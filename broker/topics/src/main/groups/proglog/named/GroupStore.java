@@ -34,12 +34,12 @@ import proglog.named.v1.LogState;
 /// The consumer groups of the cluster with their members and commits, on a node that has a replica
 /// of them. Thread-safe.
 ///
-/// The groups are stored in the log `kafka:groups`, which has no records. So they are placed,
-/// moved, backed up and repaired as any log is, and its retention deletes the commands that a
+/// The groups are stored in the partition `kafka:groups`, which has no records. So they are placed,
+/// moved, backed up and repaired as any partition is, and its retention deletes the commands that a
 /// snapshot covers.
 public final class GroupStore {
 
-    /// The prefix that marks a group's position among the positions of a log's consumers.
+    /// The prefix that marks a group's position among the positions of a partition's consumers.
     static final String PREFIX = "group:";
 
     static final String STABLE = "Stable";
@@ -95,7 +95,7 @@ public final class GroupStore {
         deleter.orElseThrow(() ->
                         new LogUnavailableException(
                                 "the groups have no coordinator: the leader of '%s' needs a Kafka port"
-                                        .formatted(LogNames.GROUPS)))
+                                        .formatted(PartitionNames.GROUPS)))
                 .accept(deletion);
     }
 
@@ -133,17 +133,17 @@ public final class GroupStore {
                 .build();
     }
 
-    /// The positions of the groups in `log`.
-    Map<String, Long> positions(LogState log) {
-        History history = History.of(log);
+    /// The positions of the groups in `partition`.
+    Map<String, Long> positions(LogState partition) {
+        History history = History.of(partition);
         Map<String, Long> positions = new TreeMap<>();
         state.committers
-                .getOrDefault(log.getId(), Set.of())
+                .getOrDefault(partition.getId(), Set.of())
                 .forEach(name -> {
                     Commit commit =
                             groups().getOrDefault(name, Group.getDefaultInstance())
                                     .getCommitsMap()
-                                    .get(log.getId());
+                                    .get(partition.getId());
                     if (commit != null && commit.getOffset() >= 0) {
                         positions.put(PREFIX + name, history.current(commit).getOffset());
                     }
@@ -186,7 +186,7 @@ public final class GroupStore {
         private static final int BYTES_OF_A_COMMIT = 40; // its entry among the committers
 
         private final Map<String, byte[]> groups = new ConcurrentHashMap<>();
-        private final Map<Long, Set<String>> committers = new ConcurrentHashMap<>(); // by log
+        private final Map<Long, Set<String>> committers = new ConcurrentHashMap<>(); // by partition
         private volatile long bytes; // written by the thread that applies
 
         private static Group decode(byte[] group) {
@@ -222,18 +222,21 @@ public final class GroupStore {
 
         private void replace(String name, Optional<Group> before, Optional<Group> after) {
             groups.compute(name, (_, _) -> after.map(Group::toByteArray).orElse(null));
-            Set<Long> logs = logs(after);
-            logs.forEach(log ->
-                    committers.computeIfAbsent(log, _ -> ConcurrentHashMap.newKeySet()).add(name));
-            for (long log : Sets.difference(logs(before), logs)) {
+            Set<Long> partitions = partitions(after);
+            partitions.forEach(partitionId ->
+                    committers
+                            .computeIfAbsent(partitionId, _ -> ConcurrentHashMap.newKeySet())
+                            .add(name));
+            for (long partitionId : Sets.difference(partitions(before), partitions)) {
                 committers.computeIfPresent(
-                        log, (_, names) -> names.remove(name) && names.isEmpty() ? null : names);
+                        partitionId,
+                        (_, names) -> names.remove(name) && names.isEmpty() ? null : names);
             }
             long total = bytes + bytes(after) - bytes(before);
             bytes = total;
         }
 
-        private static Set<Long> logs(Optional<Group> group) {
+        private static Set<Long> partitions(Optional<Group> group) {
             return group.map(one -> one.getCommitsMap().keySet()).orElse(Set.of());
         }
 

@@ -39,7 +39,7 @@ import proglog.observability.Telemetry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 
-/// The named logs of a node. The node joins its cluster with an engine of [#around], and then calls
+/// The partitions of a node. The node joins its cluster with an engine of [#around], and then calls
 /// [#start]. Thread-safe, except [#start] and [#close].
 public final class NamedLogs implements AutoCloseable {
 
@@ -68,30 +68,30 @@ public final class NamedLogs implements AutoCloseable {
         BindableService serve(Consensus<?> consensus, Path directory) throws IOException;
     }
 
-    /// Starts without any log, on a node without a zone.
+    /// Starts without any partition, on a node without a zone.
     public NamedLogs() {
         this("");
     }
 
-    /// Starts without any log, on a node in `zone`. An empty text means no zone.
+    /// Starts without any partition, on a node in `zone`. An empty text means no zone.
     public NamedLogs(String zone) {
         this.zone = zone;
     }
 
-    /// The default log's `engine`, which then also replicates the catalogue of named logs.
+    /// The default log's `engine`, which then also replicates the catalogue of partitions.
     public Engine around(Engine engine) {
         return new DefaultLogState(catalogue, admission).around(engine);
     }
 
-    /// Starts to host the replicas that belong on this node, at most `maxCopies`. Returns the
-    /// service for clients, which asks `rules` which logs a caller may see.
+    /// Starts to host the replicas that belong on this node, at most `maxReplicas`. Returns the
+    /// service for clients, which asks `rules` which partitions a caller may see.
     ///
     /// @param config of the default log
     public BindableService start(
             ReplicatedLog defaultLog,
             PeerNetwork network,
             ConsensusConfig config,
-            int maxCopies,
+            int maxReplicas,
             Authorizer rules,
             Telemetry telemetry,
             Backups backups) {
@@ -109,11 +109,11 @@ public final class NamedLogs implements AutoCloseable {
         ReplicaContext node =
                 new ReplicaContext(
                         config.withDisk(new DiskMetrics(telemetry.meter())),
-                        maxCopies,
+                        maxReplicas,
                         zone,
                         new AtomicBoolean(),
                         network,
-                        new JRaftGroups(config, admission.defaultLog(), disk::refusal),
+                        new JRaftGroups(config, admission.defaultLog(), disk::rejection),
                         editor,
                         reports,
                         disk,
@@ -122,7 +122,7 @@ public final class NamedLogs implements AutoCloseable {
                         backups::serve,
                         new Semaphore(OPENED_AT_ONCE, true),
                         new AtomicReference<>(""),
-                        log -> routes().groupPositions(log),
+                        partition -> routes().groupPositions(partition),
                         events::release);
         Reconciler reconciler = parts.add(new Reconciler(node, events), Reconciler::close);
         Routes started = new Routes(node, reconciler);
@@ -138,7 +138,9 @@ public final class NamedLogs implements AutoCloseable {
                 BackgroundThread.repeat(
                         "logs-catalogue", CATCH_UP_PERIOD, () -> editor.catchUp(reports)),
                 BackgroundThread::close);
-        parts.add(LogMetrics.show(telemetry.meter(), started, defaultLog), BatchCallback::close);
+        parts.add(
+                PartitionMetrics.show(telemetry.meter(), started, defaultLog),
+                BatchCallback::close);
         return new LogsService(
                 started, call -> new Administration(started, rules, positions, call));
     }
@@ -154,7 +156,7 @@ public final class NamedLogs implements AutoCloseable {
         return cluster.orElseThrow();
     }
 
-    /// The service `named.v1.Balancer`, which asks `rules` which logs a caller may move.
+    /// The service `named.v1.Balancer`, which asks `rules` which partitions a caller may move.
     public BindableService balancerService(Authorizer rules) {
         return new BalancerService(routes(), rules);
     }
@@ -163,7 +165,7 @@ public final class NamedLogs implements AutoCloseable {
         return routes.orElseThrow(() -> new LogUnavailableException("the node is starting"));
     }
 
-    /// The logs as topics, for Kafka's port.
+    /// The partitions as topics, for Kafka's port.
     public Topics topics() {
         return new Topics(routes());
     }
@@ -179,8 +181,8 @@ public final class NamedLogs implements AutoCloseable {
         return LogsService.object(method, headers);
     }
 
-    /// What an operator should know even if [#starting] has found no problem: which logs cannot
-    /// elect a leader, and which depend on this node.
+    /// What an operator should know even if [#starting] has found no problem: which partitions
+    /// cannot elect a leader, and which depend on this node.
     public String readinessNote() {
         return readiness.map(Readiness::note).orElse("");
     }
@@ -196,30 +198,31 @@ public final class NamedLogs implements AutoCloseable {
         return routes().reconciler().isCurrent();
     }
 
-    /// Whether the cluster has ever had a named log, as far as this node knows.
+    /// Whether the cluster has ever had a partition, as far as this node knows.
     public boolean isInUse() {
         return catalogue.isInUse();
     }
 
-    /// All logs, sorted by name. Fails without a majority of the nodes.
+    /// All partitions, sorted by name. Fails without a majority of the nodes.
     public List<LogInfo> list(Deadline deadline) {
         ReplicaContext node = routes().node();
         var all = node.editor().current(deadline).getLogsMap().values();
         return all.isEmpty() ? List.of() : Descriptions.ask(node.reports()).of(all);
     }
 
-    /// Lists all logs. Without a majority, returns the latest known list, marked as stale.
+    /// Lists all partitions. Without a majority, returns the latest known list, marked as stale.
     public ListLogsResponse latest(Deadline deadline) {
         Routes.Known known = routes().latest(deadline);
         return ListLogsResponse.newBuilder()
-                .addAllLogs(Descriptions.ask(routes().node().reports()).of(known.logs().values()))
+                .addAllLogs(
+                        Descriptions.ask(routes().node().reports()).of(known.partitions().values()))
                 .setIsStale(known.isStale())
                 .build();
     }
 
-    /// A channel to a replica of the log `name`, preferably this node's replica. The replica serves
-    /// `log.v1.Log` and the positions of `cluster.v1.Cluster` there, without authorization. Empty
-    /// if there is no such log.
+    /// A channel to a replica of the partition `name`, preferably this node's replica. The replica
+    /// serves `log.v1.Log` and the positions of `cluster.v1.Cluster` there, without authorization.
+    /// Empty if there is no such partition.
     ///
     /// @param hasEnvelopes whether values are envelopes, and not plain
     public Optional<Channel> channel(String name, boolean hasEnvelopes, Deadline deadline) {
@@ -229,7 +232,7 @@ public final class NamedLogs implements AutoCloseable {
                 .find(name)
                 .or(() ->
                         Optional.ofNullable(node.editor().current(deadline).getLogsMap().get(name)))
-                .map(log -> to(log, values.group(log)));
+                .map(partition -> to(partition, values.group(partition)));
     }
 
     /// A page of the consumer groups, for a caller that `permits` allows an action on an object of
@@ -239,8 +242,8 @@ public final class NamedLogs implements AutoCloseable {
         return new GroupListing(routes(), permits).page(request, deadline);
     }
 
-    /// The envelopes in this node's replica of the log `name`, for reading without a network call.
-    /// Empty unless that replica is a voter. Closing the result does nothing.
+    /// The envelopes in this node's replica of the partition `name`, for reading without a network
+    /// call. Empty unless that replica is a voter. Closing the result does nothing.
     public Optional<CommitLog> local(String name) {
         return catalogue
                 .find(name)
@@ -248,7 +251,7 @@ public final class NamedLogs implements AutoCloseable {
                 .map(replica -> new EnvelopedLog(replica.log(), Values.ENVELOPES));
     }
 
-    /// Why no client may append to the log `name`; empty if clients may.
+    /// Why no client may append to the partition `name`; empty if clients may.
     public static Optional<String> appendRefusal(String name) {
         return GroupsGuard.appendRefusal(name);
     }
@@ -268,24 +271,24 @@ public final class NamedLogs implements AutoCloseable {
                 message.headers());
     }
 
-    /// A channel to the [Backups] of `log`; empty if the log was deleted.
-    public Optional<Channel> files(LogInfo log) {
+    /// A channel to the [Backups] of `partition`; empty if the partition was deleted.
+    public Optional<Channel> files(LogInfo partition) {
         return catalogue
-                .find(log.getName())
-                .filter(found -> found.getId() == log.getId())
+                .find(partition.getName())
+                .filter(found -> found.getId() == partition.getId())
                 .map(found -> to(found, Assignments.group(found)));
     }
 
-    private Channel to(LogState log, String group) {
+    private Channel to(LogState partition, String group) {
         ReplicaContext node = routes().node();
-        return routes().here(log).isPresent()
+        return routes().here(partition).isPresent()
                 ? node.network().group(group).channel(node.config().self().raftAddress())
-                : routes().to(log, group);
+                : routes().to(partition, group);
     }
 
-    /// Transfers the leadership of this node's logs before the node stops. Where a log would lose
-    /// its majority and other nodes have room, the node also moves its replica there. Takes six
-    /// seconds at most.
+    /// Transfers the leadership of this node's partitions before the node stops. Where a partition
+    /// would lose its majority and other nodes have room, the node also moves its replica there.
+    /// Takes six seconds at most.
     public void handOver() {
         routes().reconciler().handOver(false);
     }

@@ -17,12 +17,12 @@ import proglog.named.v1.Change;
 import proglog.named.v1.Reseed;
 import proglog.storage.NestedRecord;
 
-/// The named logs in the data directory of a node that is not running. Immutable.
+/// The partitions in the data directory of a node that is not running. Immutable.
 ///
 /// @param node the configuration of its default log
 public record StoppedLogs(ConsensusConfig node) {
 
-    /// The configuration of the replica of the log `id`, with its directory.
+    /// The configuration of the replica of the partition `id`, with its directory.
     public ConsensusConfig copy(long id) {
         return ReplicaContext.config(node, id);
     }
@@ -36,14 +36,14 @@ public record StoppedLogs(ConsensusConfig node) {
                 .toList();
     }
 
-    /// The commands with which a new cluster begins after a restore: it has the logs `ids`, with
-    /// their files on this node, and no others.
+    /// The commands with which a new cluster begins after a restore: it has the partitions `ids`,
+    /// with their files on this node, and no others.
     public List<Bytes> afterRestore(Set<Long> ids) {
         return List.of(command(Reseed.newBuilder().setKeepsOnly(true).addAllIds(ids)));
     }
 
-    /// The first commands after a recovery: every log continues from its files on this node, once
-    /// it has some. None for a cluster that never had a named log.
+    /// The first commands after a recovery: every partition continues from its files on this node,
+    /// once it has some. None for a cluster that never had a partition.
     public List<Bytes> afterRecovery() {
         return Files.isDirectory(ReplicaFiles.root(node.directory()))
                 ? List.of(command(Reseed.newBuilder()))
@@ -55,7 +55,7 @@ public record StoppedLogs(ConsensusConfig node) {
                 Change.newBuilder().setReseed(seed.setNode(node.self().name())).build());
     }
 
-    /// Moves the named logs of a stopped cluster whose `nodes` all have new addresses, as
+    /// Moves the partitions of a stopped cluster whose `nodes` all have new addresses, as
     /// [Relocation#move] does its default log.
     public static void move(List<ConsensusConfig> nodes) throws IOException {
         Set<Long> ids = new TreeSet<>();

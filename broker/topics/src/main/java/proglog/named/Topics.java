@@ -15,7 +15,7 @@ import proglog.logs.v1.Retention;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 
-/// The named logs as Kafka's port sees them: each is a partition of a topic. Thread-safe.
+/// The topics as Kafka's port sees them. Thread-safe.
 ///
 /// A change fails as a call of `logs.v1.Logs` does, with a gRPC status or a
 /// [proglog.CommitLogException].
@@ -42,7 +42,7 @@ public final class Topics {
         }
     }
 
-    /// The node that leads a log, and its term.
+    /// The node that leads a partition, and its term.
     public record Leader(String name, long term) {}
 
     Topics(Routes routes) {
@@ -53,17 +53,17 @@ public final class Topics {
 
     /// Whether a topic may have this name.
     public static boolean isName(String topic) {
-        return LogNames.isTopic(topic);
+        return PartitionNames.isTopic(topic);
     }
 
-    /// The object of the log `name` in the ACL: its topic, or all groups for their log.
+    /// The object of the partition `name` in the ACL: its topic, or all groups for their partition.
     public static String object(String name) {
-        return LogNames.object(name);
+        return PartitionNames.object(name);
     }
 
-    /// The topic of which the log `name` is a partition.
+    /// The topic of the partition `name`.
     public static String ofLog(String name) {
-        return LogNames.topic(name);
+        return PartitionNames.topic(name);
     }
 
     /// Whether the cluster's engine can have topics.
@@ -125,25 +125,25 @@ public final class Topics {
 
     /// The partitions of all topics, as far as this node knows.
     public SortedMap<String, List<LogState>> all() {
-        Map<String, LogState> logs = node.catalogue().state().getLogsMap();
+        Map<String, LogState> partitions = node.catalogue().state().getLogsMap();
         SortedMap<String, List<LogState>> all = new TreeMap<>();
-        logs.keySet().stream()
+        partitions.keySet().stream()
                 .filter(Topics::isName)
-                .forEach(topic -> all.put(topic, LogNames.partitions(topic, logs)));
+                .forEach(topic -> all.put(topic, PartitionNames.partitions(topic, partitions)));
         return all;
     }
 
     /// The partitions of one topic; empty if there is no such topic.
     public List<LogState> partitions(String topic) {
         return isName(topic)
-                ? LogNames.partitions(topic, node.catalogue().state().getLogsMap())
+                ? PartitionNames.partitions(topic, node.catalogue().state().getLogsMap())
                 : List.of();
     }
 
     /// One partition of a topic, as far as this node knows.
     public Optional<LogState> partition(String topic, int partition) {
         return isName(topic)
-                ? node.catalogue().find(LogNames.of(topic, partition))
+                ? node.catalogue().find(PartitionNames.of(topic, partition))
                 : Optional.empty();
     }
 
@@ -190,7 +190,7 @@ public final class Topics {
         return new TopicSettings(first).describe(usual(), node.config().segmentBytes());
     }
 
-    /// A log that has only the retention of the node's settings.
+    /// A partition that has only the retention of the node's settings.
     public LogState usual() {
         return changes.usual();
     }
@@ -215,58 +215,61 @@ public final class Topics {
         changes.delete(first, Deadline.never());
     }
 
-    /// The node that leads `log`, unless it is down.
-    public Optional<Leader> leader(LogState log) {
-        return routes.leader(log).map(leader -> new Leader(leader.name(), leader.term()));
+    /// The node that leads `partition`, unless it is down.
+    public Optional<Leader> leader(LogState partition) {
+        return routes.leader(partition).map(leader -> new Leader(leader.name(), leader.term()));
     }
 
-    /// The in-sync replicas (ISR) of `log`: healthy voters that keep up with the leader.
-    public List<String> inSync(LogState log) {
-        return node.reports().replicas(log).inSync();
+    /// The in-sync replicas (ISR) of `partition`: healthy voters that keep up with the leader.
+    public List<String> inSync(LogState partition) {
+        return node.reports().replicas(partition).inSync();
     }
 
-    /// The replica of `log` on this node, if that replica is the leader.
-    public Optional<Partition> led(LogState log) {
-        return leading(log).map(Replica::partition);
+    /// The replica of `partition` on this node, if that replica is the leader.
+    public Optional<Partition> led(LogState partition) {
+        return leading(partition).map(Replica::partition);
     }
 
-    private Optional<Replica> leading(LogState log) {
+    private Optional<Replica> leading(LogState partition) {
         return routes.reconciler()
-                .open(log)
-                .filter(copy -> copy.log().consensus().leadership().isSelf());
+                .open(partition)
+                .filter(replica -> replica.log().consensus().leadership().isSelf());
     }
 
-    /// The group coordinator. The first call in a cluster creates the groups' log.
+    /// The group coordinator. The first call in a cluster creates the groups' partition.
     public Optional<Leader> coordinator(Deadline deadline) {
-        if (node.catalogue().find(LogNames.GROUPS).isEmpty()) {
+        if (node.catalogue().find(PartitionNames.GROUPS).isEmpty()) {
             var _ = changes.create(GroupsGuard.CREATION, deadline);
         }
         return node.catalogue()
-                .find(LogNames.GROUPS)
-                .filter(log -> changes.awaitLeaders(List.of(log), deadline))
+                .find(PartitionNames.GROUPS)
+                .filter(partition -> changes.awaitLeaders(List.of(partition), deadline))
                 .flatMap(this::leader);
     }
 
-    /// Whether the cluster has a log of consumer groups.
+    /// Whether the cluster has a partition of consumer groups.
     public boolean hasGroups() {
-        return node.catalogue().find(LogNames.GROUPS).isPresent();
+        return node.catalogue().find(PartitionNames.GROUPS).isPresent();
     }
 
     /// The consumer groups, if this node is the group coordinator.
     public Optional<GroupStore> ledGroups() {
-        return node.catalogue().find(LogNames.GROUPS).flatMap(this::leading).map(Replica::groups);
+        return node.catalogue()
+                .find(PartitionNames.GROUPS)
+                .flatMap(this::leading)
+                .map(Replica::groups);
     }
 
     /// The memory in which the replicas on this node remember idempotent producers.
     public long producerBytes() {
         long now = System.currentTimeMillis();
         return catalogue().getLogsMap().values().stream()
-                .flatMap(log -> routes.reconciler().open(log).stream())
-                .mapToLong(copy -> copy.partition().producerBytes(now))
+                .flatMap(partition -> routes.reconciler().open(partition).stream())
+                .mapToLong(replica -> replica.partition().producerBytes(now))
                 .sum();
     }
 
-    /// All logs, as far as this node knows.
+    /// All partitions, as far as this node knows.
     public CatalogueState catalogue() {
         return node.catalogue().state();
     }

@@ -39,8 +39,8 @@
 /// client goes through a [Partition], and a [BatchHeader] tells the leader what to check before it
 /// proposes a batch.
 ///
-/// [Topics] is the basis of Kafka's port: it maps logs to partitions by their [LogNames]. What that
-/// port stores is kept here, so that every node can hold every replica: each log has a
+/// [Topics] is the basis of Kafka's port: it maps logs to partitions by their [PartitionNames].
+/// What that port stores is kept here, so that every node can hold every replica: each log has a
 /// [ReplicaState] beside its records, and the [GroupStore] has a log of its own. The catalogue
 /// keeps the [History] of each log's recoveries, by which committed offsets and consumers are
 /// rewound.

@@ -43,7 +43,7 @@ record CompactedPart(SealedStore store, long count, long tombstoneMillis, List<B
         ByteBuffer summary = store.read(store.summaryPosition()).asByteBuffer();
         if (summary.get() != VERSION) {
             throw new IOException(
-                    "a later version of Proglog has compacted this log: upgrade this node");
+                    "a later version of Proglog has compacted this partition: upgrade this node");
         }
         long count = summary.getLong();
         long tombstoneMillis = summary.getLong();

@@ -32,7 +32,7 @@ import proglog.consensus.ReplicatedLog;
 import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
 
-/// This node's replica of a named log, and the only way to its records, as `UnifiedLog` is in
+/// This node's replica of a partition, and the only way to its records, as `UnifiedLog` is in
 /// Kafka. Thread-safe.
 ///
 /// ```text
@@ -107,7 +107,7 @@ public final class Partition implements CommitLog {
         this.traffic = new Traffic(telemetry.meter());
         this.metered = MeteredLog.over(log, telemetry, traffic);
         this.state = state;
-        this.start = new StartOffset(state, () -> allReadFormat.test(LogFormat.SETTINGS));
+        this.start = new StartOffset(state, () -> allReadFormat.test(ClusterFormat.SETTINGS));
         this.takeover = new Takeover(log.consensus());
     }
 
@@ -250,7 +250,7 @@ public final class Partition implements CommitLog {
     /// Deletes the records below `offset`, or all records, if this node leads. Returns the
     /// remaining offsets when a majority has stored that; the replicas free their disks soon after.
     /// Fails with [OffsetOutOfRangeException] beyond the end of the log, and with an
-    /// `IllegalArgumentException` if the log may not be trimmed.
+    /// `IllegalArgumentException` if the partition may not be trimmed.
     public OffsetRange trim(OptionalLong offset, Deadline deadline) {
         start.requireMayTrim(settings());
         long term = log.consensus().leadership().term();
@@ -310,7 +310,7 @@ public final class Partition implements CommitLog {
 
     /// When its topic, which was created on first use, first got more partitions; or 0.
     public long grownMillis() {
-        return settings().log().getGrownMillis();
+        return settings().partition().getGrownMillis();
     }
 
     /// The timestamp of the committed batch that begins at `offset`, and has the time of its
@@ -337,7 +337,7 @@ public final class Partition implements CommitLog {
         return state.times().bounds();
     }
 
-    /// Whether the log has a recent batch of `producer`.
+    /// Whether the partition has a recent batch of `producer`.
     public boolean remembers(long producer) {
         return state.sequences().remembers(producer);
     }
@@ -347,7 +347,7 @@ public final class Partition implements CommitLog {
         return ActiveProducer.latestOf(state.sequences());
     }
 
-    /// Where the log was truncated.
+    /// Where the partition was truncated.
     public History history() {
         return state.history();
     }
@@ -397,9 +397,9 @@ public final class Partition implements CommitLog {
         return metered;
     }
 
-    /// Whether all nodes read a [KafkaBatch] as it was sent, or the log has one already.
+    /// Whether all nodes read a [KafkaBatch] as it was sent, or the partition has one already.
     public boolean takesKafkaBatches() {
-        return state.hasKafkaBatches() || allReadFormat.test(LogFormat.KAFKA_BATCHES);
+        return state.hasKafkaBatches() || allReadFormat.test(ClusterFormat.KAFKA_BATCHES);
     }
 
     /// Whether each new record needs a key.

@@ -2,8 +2,8 @@ package proglog.named;
 
 import java.util.OptionalLong;
 
-/// The greatest timestamps of a log's latest batches, so that the response to a producer can name
-/// the time of an append without reading the batch again. Thread-safe.
+/// The greatest timestamps of a partition's latest batches, so that the response to a producer can
+/// name the time of an append without reading the batch again. Thread-safe.
 final class RecentTimes {
 
     private static final int BATCHES = 128;

@@ -27,11 +27,11 @@ import proglog.consensus.jraft.LogCleaning;
 import proglog.consensus.records.AppliedRecords;
 import proglog.named.v1.LogState;
 
-/// The replicated state of a named log other than its records, and the checks that the leader makes
+/// The replicated state of a partition other than its records, and the checks that the leader makes
 /// before a proposal. Thread-safe.
 ///
 /// The [Sequences] of Kafka's producers and the [TimeIndex] are derived from the batches. Consumer
-/// groups have commands of their own, and only one log stores groups. [CommandKind] lists the
+/// groups have commands of their own, and only one partition stores groups. [CommandKind] lists the
 /// commands and the sections of a snapshot.
 ///
 /// ```text
@@ -59,11 +59,11 @@ final class ReplicaState implements LogExtension {
     private volatile long trimmed; // written by trimTo
     private volatile boolean hasKafkaBatches; // written by the apply thread
 
-    ReplicaState(LogState log, DiskAdmission disk) {
+    ReplicaState(LogState partition, DiskAdmission disk) {
         this.disk = disk;
-        this.sequences = new Sequences(log);
-        this.history = History.of(log);
-        this.policy = CleanupPolicy.of(log, Long.MAX_VALUE);
+        this.sequences = new Sequences(partition);
+        this.history = History.of(partition);
+        this.policy = CleanupPolicy.of(partition, Long.MAX_VALUE);
     }
 
     @Override
@@ -217,7 +217,7 @@ final class ReplicaState implements LogExtension {
         return KafkaBatch.unpack(packed, from);
     }
 
-    /// Whether the log has ever stored a [KafkaBatch] as it was sent.
+    /// Whether the partition has ever stored a [KafkaBatch] as it was sent.
     boolean hasKafkaBatches() {
         return hasKafkaBatches;
     }

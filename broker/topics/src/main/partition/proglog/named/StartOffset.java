@@ -11,12 +11,12 @@ import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
 
-/// Moves the first offset of a log by replicated trims, so that the offset is the same on all
+/// Moves the first offset of a partition by replicated trims, so that the offset is the same on all
 /// replicas and never goes back with a new leader. Thread-safe.
 ///
 /// The leader proposes what its retention would delete, and the replicas delete what was trimmed. A
 /// replica deletes by itself only if its disk is full, or while some node is of an earlier version.
-/// If such a replica leads, it trims the log up to its own first record.
+/// If such a replica leads, it trims the partition up to its own first record.
 final class StartOffset {
 
     private static final Logger logger = LoggerFactory.getLogger(StartOffset.class);
@@ -31,26 +31,27 @@ final class StartOffset {
         this.allReadTrims = allReadTrims;
     }
 
-    /// Whether the log may be trimmed.
+    /// Whether the partition may be trimmed.
     boolean isReplicated() {
         return state.trimmed() > 0 || allReadTrims.getAsBoolean();
     }
 
-    /// Fails with an `IllegalArgumentException` if a client may not trim a log with `settings`.
+    /// Fails with an `IllegalArgumentException` if a client may not trim a partition with
+    /// `settings`.
     void requireMayTrim(TopicSettings settings) {
         if (settings.compacts() && !settings.deletes()) {
             throw new IllegalArgumentException(
-                    "the log keeps the latest record of each key: set cleanup.policy=compact,delete"
-                            + " to trim it");
+                    "the topic keeps the latest record of each key: set"
+                        + " cleanup.policy=compact,delete to trim it");
         }
         if (!isReplicated()) {
             throw new IllegalArgumentException(
                     "a node is of an earlier version, or has not been seen: upgrade and start all"
-                            + " nodes to trim a log");
+                            + " nodes to trim a partition");
         }
     }
 
-    /// Trims the log below the committed `offset`, if this node leads in `term`. The proposal
+    /// Trims the partition below the committed `offset`, if this node leads in `term`. The proposal
     /// bypasses the admission, so that it frees a full disk.
     void raise(long term, long offset, Deadline deadline) {
         if (offset > state.trimmed()) {
@@ -85,7 +86,7 @@ final class StartOffset {
                 Thread.ofVirtual().name("log-trim").start(() -> trim(term, compacted));
             }
         } catch (CommitLogException failure) {
-            logger.debug("the first offset of a log is unknown", failure);
+            logger.debug("the first offset of a partition is unknown", failure);
         }
     }
 

@@ -38,7 +38,7 @@ record TopicRules(TopicSettings settings) {
         }
     }
 
-    /// The `envelopes` of our own clients, as the log stores them.
+    /// The `envelopes` of our own clients, as the partition stores them.
     Batch apply(Batch envelopes) {
         return new Batch(
                 envelopes.values().stream().map(this::apply).toList(), envelopes.sequence());
@@ -53,7 +53,7 @@ record TopicRules(TopicSettings settings) {
         }
         if (settings.compacts() && Message.ofEnvelope(envelope).key().isEmpty()) {
             throw new RejectedException(
-                    INVALID_RECORD, "the log is compacted, so each record needs a key");
+                    INVALID_RECORD, "the topic is compacted, so each record needs a key");
         }
         return settings.usesAppendTime() ? withAppendTime(envelope) : envelope;
     }

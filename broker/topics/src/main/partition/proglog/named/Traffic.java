@@ -16,7 +16,7 @@ import proglog.observability.Series;
 /// What clients have appended to one open replica and read from it. Thread-safe.
 ///
 /// The counts are kept here and not in OpenTelemetry's counters, which would keep the series of a
-/// deleted log. The histogram has many series, so all logs share one.
+/// deleted partition. The histogram has many series, so all partitions share one.
 final class Traffic implements LogMeter {
 
     static final double NANOS_PER_SECOND = 1e9;
@@ -33,7 +33,7 @@ final class Traffic implements LogMeter {
         appendDuration = Series.APPEND_DURATION.histogram(meter, name(Series.APPEND_DURATION));
     }
 
-    /// The name that a series of the default log has for named logs.
+    /// The name that a series of the default log has for partitions.
     static String name(Series series) {
         return series.id().replace("proglog.log.", "proglog.logs.");
     }
@@ -102,15 +102,15 @@ final class Traffic implements LogMeter {
                     .buildObserver();
         }
 
-        /// Records `traffic` with the labels of its `log`.
-        void record(Traffic traffic, Attributes log) {
-            appendedRecords.record(traffic.appendedRecords.sum(), log);
-            appendedBytes.record(traffic.appendedBytes.sum(), log);
-            readRecords.record(traffic.readRecords.sum(), log);
-            readBytes.record(traffic.readBytes.sum(), log);
-            cursors.record(traffic.cursors.sum(), log);
+        /// Records `traffic` with the labels of its `partition`.
+        void record(Traffic traffic, Attributes partition) {
+            appendedRecords.record(traffic.appendedRecords.sum(), partition);
+            appendedBytes.record(traffic.appendedBytes.sum(), partition);
+            readRecords.record(traffic.readRecords.sum(), partition);
+            readBytes.record(traffic.readBytes.sum(), partition);
+            cursors.record(traffic.cursors.sum(), partition);
             traffic.failures.forEach((kind, count) ->
-                    failures.record(count.sum(), log.toBuilder().putAll(kind).build()));
+                    failures.record(count.sum(), partition.toBuilder().putAll(kind).build()));
         }
     }
 }

@@ -21,22 +21,22 @@ import proglog.named.MinCostFlow.Vertex;
 import proglog.named.v1.RebalanceResponse.Move;
 
 /// Where replicas and leaders belong in a balanced cluster. It is a pure function of the nodes and
-/// the logs. Immutable.
+/// the partitions. Immutable.
 ///
 /// Each replica is a unit of a [MinCostFlow]. The costs are the goals, and each goal outweighs all
 /// that follow it in the list of constants. A cost that grows with each unit spreads units evenly.
 ///
 /// ```text
-///   log ─ ZONE ─▶ its part in a zone ─ MOVE ─▶ the topic on a node ─ TOPIC ─▶ node ─ NODE ─▶ sink
+///   partition ─ ZONE ─▶ its part in a zone ─ MOVE ─▶ topic on node ─ TOPIC ─▶ node ─ NODE ─▶ sink
 /// ```
 ///
 /// A second flow chooses the leaders among the planned replicas in the same way.
 ///
-/// @param replicas the nodes of each log, the preferred leader first
+/// @param replicas the nodes of each partition, the preferred leader first
 /// @param moves what leads there
 /// @param lackingRoom the nodes whose disk or limit keeps them below their share, and the nodes
 ///   that stay above their limit
-/// @param lackingZones the logs that would be in more zones if the nodes there had room
+/// @param lackingZones the partitions that would be in more zones if the nodes there had room
 record BalancePlan(
         Map<String, List<String>> replicas,
         List<Move> moves,
@@ -44,13 +44,14 @@ record BalancePlan(
         List<String> lackingZones) {
 
     private static final long EXCESS = 1L << 56; // a replica above a node's limit
-    private static final long ZONE = 1L << 50; // for each other replica of the log in the zone
+    private static final long ZONE =
+            1L << 50; // for each other replica of the partition in the zone
     private static final long NODE = 1L << 39; // for each other replica on the node
     private static final long TOPIC = 1L << 29; // for each of those that is of the same topic
     private static final long MOVE = 1L << 22; // a replica on a node that does not have it yet
 
-    // A fixed random cost for each pair of log and node leaves one best plan. So the plan after a
-    // move is the rest of the plan before it.
+    // A fixed random cost for each pair of partition and node leaves one best plan. So the plan
+    // after a move is the rest of the plan before it.
     private static final int TIE = 1 << 16;
 
     private static final long EMPTY_REPLICA_BYTES = 3L << 20; // reserved and preallocated
@@ -66,56 +67,61 @@ record BalancePlan(
     }
 
     /// @param replicas the names of its nodes, the preferred leader first
-    record Log(String name, long bytes, List<String> replicas) {}
+    record PartitionLoad(String name, long bytes, List<String> replicas) {}
 
     /// @param nodes all that have a replica or may get one
-    static BalancePlan of(List<Node> nodes, List<Log> logs) {
+    static BalancePlan of(List<Node> nodes, List<PartitionLoad> partitions) {
         Map<String, Integer> held = new HashMap<>();
-        logs.forEach(log -> log.replicas().forEach(node -> held.merge(node, 1, Integer::sum)));
+        partitions.forEach(partition ->
+                partition.replicas().forEach(node -> held.merge(node, 1, Integer::sum)));
         ToIntFunction<Node> count = node -> held.getOrDefault(node.name(), 0);
         // A node whose new replicas do not fit may get only some of them in the next attempt.
-        Map<String, Set<Log>> fitting = new HashMap<>();
-        BiPredicate<Log, Node> mayHold =
-                (log, node) ->
-                        log.replicas().contains(node.name())
+        Map<String, Set<PartitionLoad>> fitting = new HashMap<>();
+        BiPredicate<PartitionLoad, Node> mayHold =
+                (partition, node) ->
+                        partition.replicas().contains(node.name())
                                 || (count.applyAsInt(node) < node.limit()
-                                        && fitting.getOrDefault(node.name(), Set.of(log))
-                                                .contains(log));
+                                        && fitting.getOrDefault(node.name(), Set.of(partition))
+                                                .contains(partition));
         while (true) {
-            Map<Log, List<Node>> placed =
+            Map<PartitionLoad, List<Node>> placed =
                     assign(
                             nodes,
-                            logs,
+                            partitions,
                             mayHold,
-                            Log::replicas,
+                            PartitionLoad::replicas,
                             node -> Math.max(node.limit(), count.applyAsInt(node)));
             int restricted = fitting.size();
             nodes.forEach(node -> restrict(node, placed, fitting));
             if (fitting.size() == restricted) {
-                Set<String> full = lackingRoom(nodes, logs, placed, fitting.keySet());
-                return withLeaders(nodes, logs, placed, full);
+                Set<String> full = lackingRoom(nodes, partitions, placed, fitting.keySet());
+                return withLeaders(nodes, partitions, placed, full);
             }
         }
     }
 
-    // The node may get any of the logs that fit together: first the planned ones, then the others,
-    // and small ones before large ones.
+    // The node may get any of the partitions that fit together: first the planned ones, then the
+    // others, and small ones before large ones.
     private static void restrict(
-            Node node, Map<Log, List<Node>> placed, Map<String, Set<Log>> fitting) {
-        Predicate<Log> isPlanned = log -> placed.getOrDefault(log, List.of()).contains(node);
-        List<Log> absent =
+            Node node,
+            Map<PartitionLoad, List<Node>> placed,
+            Map<String, Set<PartitionLoad>> fitting) {
+        Predicate<PartitionLoad> isPlanned =
+                partition -> placed.getOrDefault(partition, List.of()).contains(node);
+        List<PartitionLoad> absent =
                 placed.keySet().stream()
-                        .filter(log -> !log.replicas().contains(node.name()))
+                        .filter(partition -> !partition.replicas().contains(node.name()))
                         .sorted(
-                                Comparator.comparing((Log log) -> !isPlanned.test(log))
-                                        .thenComparingLong(Log::bytes))
+                                Comparator.comparing((PartitionLoad partition) ->
+                                                !isPlanned.test(partition))
+                                        .thenComparingLong(PartitionLoad::bytes))
                         .toList();
-        Set<Log> fit = new HashSet<>();
+        Set<PartitionLoad> fit = new HashSet<>();
         long left = node.spareBytes();
-        for (Log log : absent) {
-            if (log.bytes() + EMPTY_REPLICA_BYTES <= left) {
-                left -= log.bytes() + EMPTY_REPLICA_BYTES;
-                fit.add(log);
+        for (PartitionLoad partition : absent) {
+            if (partition.bytes() + EMPTY_REPLICA_BYTES <= left) {
+                left -= partition.bytes() + EMPTY_REPLICA_BYTES;
+                fit.add(partition);
             }
         }
         if (!absent.stream().filter(isPlanned).allMatch(fit::contains)) {
@@ -125,7 +131,10 @@ record BalancePlan(
 
     // Compares the plan with the plan for nodes without limits. An equally even plan lacks nothing.
     private static Set<String> lackingRoom(
-            List<Node> nodes, List<Log> logs, Map<Log, List<Node>> placed, Set<String> restricted) {
+            List<Node> nodes,
+            List<PartitionLoad> partitions,
+            Map<PartitionLoad, List<Node>> placed,
+            Set<String> restricted) {
         List<Node> full =
                 nodes.stream()
                         .filter(node -> node.limit() > 0)
@@ -139,9 +148,10 @@ record BalancePlan(
         List<Node> unlimited =
                 nodes.stream()
                         .filter(node -> node.limit() > 0)
-                        .map(node -> new Node(node.name(), node.zone(), logs.size(), 0))
+                        .map(node -> new Node(node.name(), node.zone(), partitions.size(), 0))
                         .toList();
-        var ideal = assign(unlimited, logs, (_, _) -> true, Log::replicas, Node::limit);
+        var ideal =
+                assign(unlimited, partitions, (_, _) -> true, PartitionLoad::replicas, Node::limit);
         boolean isAsEven = counts(nodes, placed).equals(counts(nodes, ideal));
         return full.stream()
                 .filter(node -> {
@@ -153,11 +163,11 @@ record BalancePlan(
                 .collect(Collectors.toSet());
     }
 
-    private static List<Long> counts(List<Node> nodes, Map<Log, List<Node>> placed) {
+    private static List<Long> counts(List<Node> nodes, Map<PartitionLoad, List<Node>> placed) {
         return nodes.stream().map(node -> count(placed, node.name())).sorted().toList();
     }
 
-    private static long count(Map<Log, List<Node>> placed, String name) {
+    private static long count(Map<PartitionLoad, List<Node>> placed, String name) {
         return placed.values().stream()
                 .flatMap(List::stream)
                 .filter(node -> node.name().equals(name))
@@ -165,26 +175,30 @@ record BalancePlan(
     }
 
     private static BalancePlan withLeaders(
-            List<Node> nodes, List<Log> logs, Map<Log, List<Node>> placed, Set<String> full) {
-        Map<Log, List<Node>> leaders =
+            List<Node> nodes,
+            List<PartitionLoad> partitions,
+            Map<PartitionLoad, List<Node>> placed,
+            Set<String> full) {
+        Map<PartitionLoad, List<Node>> leaders =
                 assign(
                         nodes,
-                        logs,
-                        (log, node) -> placed.getOrDefault(log, List.of()).contains(node),
-                        log -> log.replicas().subList(0, 1),
-                        _ -> logs.size());
+                        partitions,
+                        (partition, node) ->
+                                placed.getOrDefault(partition, List.of()).contains(node),
+                        partition -> partition.replicas().subList(0, 1),
+                        _ -> partitions.size());
         Map<String, List<String>> replicas = new LinkedHashMap<>();
         List<Move> moves = new ArrayList<>();
         List<String> lackingZones = new ArrayList<>();
         long offered = zones(nodes.stream().filter(node -> node.limit() > 0).toList());
-        placed.forEach((log, own) -> {
+        placed.forEach((partition, own) -> {
             if (zones(own) < Math.min(own.size(), offered)) {
-                lackingZones.add(log.name());
+                lackingZones.add(partition.name());
             }
-            List<Node> leader = Objects.requireNonNull(leaders.get(log));
+            List<Node> leader = Objects.requireNonNull(leaders.get(partition));
             own.sort(Comparator.comparing(node -> !leader.contains(node)));
-            replicas.put(log.name(), own.stream().map(Node::name).toList());
-            moves.addAll(moves(log, nodes, own));
+            replicas.put(partition.name(), own.stream().map(Node::name).toList());
+            moves.addAll(moves(partition, nodes, own));
         });
         return new BalancePlan(replicas, moves, full, lackingZones);
     }
@@ -193,23 +207,24 @@ record BalancePlan(
         return nodes.stream().map(Node::domain).distinct().count();
     }
 
-    // Gives each log as many nodes as it has at `present`.
-    private static Map<Log, List<Node>> assign(
+    // Gives each partition as many nodes as it has at `present`.
+    private static Map<PartitionLoad, List<Node>> assign(
             List<Node> nodes,
-            List<Log> logs,
-            BiPredicate<Log, Node> isAllowed,
-            Function<Log, List<String>> present,
+            List<PartitionLoad> partitions,
+            BiPredicate<PartitionLoad, Node> isAllowed,
+            Function<PartitionLoad, List<String>> present,
             ToIntFunction<Node> capacity) {
-        record Choice(Log log, Node node, Edge edge) {}
+        record Choice(PartitionLoad partition, Node node, Edge edge) {}
         MinCostFlow flow = new MinCostFlow();
         List<Choice> choices = new ArrayList<>();
         List<Vertex> units = new ArrayList<>();
-        for (Log log : logs) {
+        for (PartitionLoad partition : partitions) {
             Vertex source = new Vertex();
-            String topic = LogNames.topic(log.name());
-            List<String> now = present.apply(log);
+            String topic = PartitionNames.topic(partition.name());
+            List<String> now = present.apply(partition);
             Map<String, Vertex> zones = new HashMap<>();
-            for (Node node : nodes.stream().filter(one -> isAllowed.test(log, one)).toList()) {
+            for (Node node :
+                    nodes.stream().filter(one -> isAllowed.test(partition, one)).toList()) {
                 Vertex onNode =
                         flow.vertex(
                                 List.of(node.name()),
@@ -220,39 +235,40 @@ record BalancePlan(
                         flow.vertex(
                                 List.of(node.name(), topic),
                                 onNode,
-                                logs.size(),
+                                partitions.size(),
                                 others -> TOPIC * others);
                 if (!zones.containsKey(node.domain())) {
                     Vertex inZone = new Vertex();
                     var _ = flow.connect(source, inZone, now.size(), others -> ZONE * others);
                     zones.put(node.domain(), inZone);
                 }
-                long cost = (now.contains(node.name()) ? 0 : MOVE) + tie(log, node);
+                long cost = (now.contains(node.name()) ? 0 : MOVE) + tie(partition, node);
                 Vertex inZone = Objects.requireNonNull(zones.get(node.domain()));
-                choices.add(new Choice(log, node, flow.connect(inZone, ofTopic, 1, _ -> cost)));
+                choices.add(
+                        new Choice(partition, node, flow.connect(inZone, ofTopic, 1, _ -> cost)));
             }
             units.addAll(Collections.nCopies(now.size(), source));
         }
         units.forEach(flow::send);
-        Map<Log, List<Node>> chosen = new LinkedHashMap<>();
+        Map<PartitionLoad, List<Node>> chosen = new LinkedHashMap<>();
         choices.stream()
                 .filter(choice -> choice.edge().isUsed())
                 .forEach(choice ->
-                        chosen.computeIfAbsent(choice.log(), _ -> new ArrayList<>())
+                        chosen.computeIfAbsent(choice.partition(), _ -> new ArrayList<>())
                                 .add(choice.node()));
         return chosen;
     }
 
-    private static int tie(Log log, Node node) {
-        long seed = ((long) log.name().hashCode() << Integer.SIZE) + node.name().hashCode();
+    private static int tie(PartitionLoad partition, Node node) {
+        long seed = ((long) partition.name().hashCode() << Integer.SIZE) + node.name().hashCode();
         return new SplittableRandom(seed).nextInt(TIE);
     }
 
-    // A new replica replaces one in its own zone, or else in the fullest zone, so that the log is
-    // in no fewer zones between two moves.
-    private static List<Move> moves(Log log, List<Node> nodes, List<Node> planned) {
+    // A new replica replaces one in its own zone, or else in the fullest zone, so that the
+    // partition is in no fewer zones between two moves.
+    private static List<Move> moves(PartitionLoad partition, List<Node> nodes, List<Node> planned) {
         List<Node> now = new ArrayList<>(nodes);
-        now.removeIf(node -> !log.replicas().contains(node.name()));
+        now.removeIf(node -> !partition.replicas().contains(node.name()));
         List<Move> moves = new ArrayList<>();
         for (Node to : planned.stream().filter(node -> !now.contains(node)).toList()) {
             List<String> zones = now.stream().map(Node::domain).toList();
@@ -268,17 +284,17 @@ record BalancePlan(
             now.set(now.indexOf(from), to);
             moves.add(
                     Move.newBuilder()
-                            .setLog(log.name())
+                            .setLog(partition.name())
                             .setFrom(from.name())
                             .setTo(to.name())
-                            .setBytes(log.bytes())
+                            .setBytes(partition.bytes())
                             .build());
         }
         return moves;
     }
 
-    /// The planned nodes of `log`, the preferred leader first.
-    List<String> replicas(String log) {
-        return Objects.requireNonNull(replicas.get(log));
+    /// The planned nodes of `partition`, the preferred leader first.
+    List<String> replicas(String partition) {
+        return Objects.requireNonNull(replicas.get(partition));
     }
 }

@@ -16,12 +16,12 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.Founder;
 import proglog.named.v1.LogState;
 
-/// Places a log's replicas on live nodes: in different zones as far as possible, and there on the
-/// nodes that have the fewest replicas. Immutable.
+/// Places a partition's replicas on live nodes: in different zones as far as possible, and there on
+/// the nodes that have the fewest replicas. Immutable.
 ///
 /// @param nodes all nodes of the cluster
 /// @param limit how many replicas a node may have, by its name
-/// @param format the [LogFormat] that a node reads, by its name
+/// @param format the [ClusterFormat] that a node reads, by its name
 /// @param zone of a node, by its name; empty if it has none
 /// @param isDraining whether a node gets replicas only for want of other nodes
 record Placement(
@@ -33,20 +33,20 @@ record Placement(
         UnaryOperator<String> zone,
         Predicate<String> isDraining) {
 
-    /// Returns the new `log` with its founders, which are its initial voters.
-    LogState founded(LogState log) {
-        return founded(log, 0, 1);
+    /// Returns the new `partition` with its founders, which are its initial voters.
+    LogState founded(LogState partition) {
+        return founded(partition, 0, 1);
     }
 
     /// Chooses the founders of one of `asked` new partitions, of which `placed` have their
     /// founders.
-    LogState founded(LogState log, int placed, int asked) {
+    LogState founded(LogState partition, int placed, int asked) {
         int wanted = Math.min(Assignments.REPLICATION_FACTOR, nodes.size());
-        if (withRoom(log).count() < wanted || wanted == 0) {
-            nodes.forEach(node -> requireToRead(node.name(), log));
-            throw noRoom(log, placed, asked);
+        if (withRoom(partition).count() < wanted || wanted == 0) {
+            nodes.forEach(node -> requireToRead(node.name(), partition));
+            throw noRoom(partition, placed, asked);
         }
-        LogState.Builder founded = log.toBuilder();
+        LogState.Builder founded = partition.toBuilder();
         while (founded.getCopiesCount() < wanted) {
             ClusterNode node = best(founded.build()).orElseThrow();
             founded.addCopies(
@@ -62,50 +62,52 @@ record Placement(
         return withBestLeader(founded.build());
     }
 
-    private RuntimeException noRoom(LogState log, int placed, int asked) {
+    private RuntimeException noRoom(LogState partition, int placed, int asked) {
         String full =
                 nodes.stream()
                         .map(ClusterNode::name)
-                        .filter(node -> !hasRoom(node, log))
+                        .filter(node -> !hasRoom(node, partition))
                         .map(node -> "%s on %s".formatted(limit.applyAsInt(node), node))
                         .collect(Collectors.joining(", "));
         return Rejection.failedPrecondition(
-                "%s: max-log-copies limits the replicas to %s; %sdelete a log, add nodes, or raise max-log-copies (up to 999) and restart the nodes"
+                "%s: max-log-copies limits the replicas to %s; %sdelete a topic, add nodes, or raise max-log-copies (up to 999) and restart the nodes"
                         .formatted(
                                 asked == 1
-                                        ? "there is no room for another log"
+                                        ? "there is no room for another partition"
                                         : "only %s of %s partitions fit".formatted(placed, asked),
                                 full,
                                 placed > 0 ? "ask for at most %s, ".formatted(placed) : ""));
     }
 
-    /// `log` with one more replica, if it has too few and a node is free. A node that has returned
-    /// keeps the replica that it was giving up.
-    LogState toppedUp(LogState log) {
-        if (Assignments.staying(log).size() >= Assignments.REPLICATION_FACTOR) {
-            return log;
+    /// `partition` with one more replica, if it has too few and a node is free. A node that has
+    /// returned keeps the replica that it was giving up.
+    LogState toppedUp(LogState partition) {
+        if (Assignments.staying(partition).size() >= Assignments.REPLICATION_FACTOR) {
+            return partition;
         }
-        Optional<String> back = leaving(log).filter(isUp).findFirst();
+        Optional<String> back = leaving(partition).filter(isUp).findFirst();
         if (back.isPresent()) {
-            return withCopy(log, back.get());
+            return withReplica(partition, back.get());
         }
         boolean isSettled =
-                log.getCopiesList().stream()
-                        .allMatch(copy -> Assignments.votes(copy) && !copy.getIsLeaving());
-        return isSettled ? firstUp(log).map(node -> withCopy(log, node)).orElse(log) : log;
+                partition.getCopiesList().stream()
+                        .allMatch(replica -> Assignments.votes(replica) && !replica.getIsLeaving());
+        return isSettled
+                ? firstUp(partition).map(node -> withReplica(partition, node)).orElse(partition)
+                : partition;
     }
 
-    /// Returns `log` with its replicas leaving the departed nodes, as far as possible. Each replica
-    /// moves to another node. If none is free, a node keeps the replica that it was giving up. The
-    /// replica is dropped if the cluster has become too small.
-    LogState vacated(LogState log, Predicate<String> isGone) {
-        LogState after = log;
-        for (CopyState copy : Assignments.staying(log)) {
-            if (isGone.test(copy.getNode())) {
-                LogState left = left(after, copy.getNode());
-                Optional<String> target = successor(after, copy.getNode(), isGone.negate());
+    /// Returns `partition` with its replicas leaving the departed nodes, as far as possible. Each
+    /// replica moves to another node. If none is free, a node keeps the replica that it was giving
+    /// up. The replica is dropped if the cluster has become too small.
+    LogState vacated(LogState partition, Predicate<String> isGone) {
+        LogState after = partition;
+        for (CopyState replica : Assignments.staying(partition)) {
+            if (isGone.test(replica.getNode())) {
+                LogState left = left(after, replica.getNode());
+                Optional<String> target = successor(after, replica.getNode(), isGone.negate());
                 if (target.isPresent()) {
-                    after = withCopy(left, target.get());
+                    after = withReplica(left, target.get());
                 } else if (isEnough(left, isGone)) {
                     after = withBestLeader(left);
                 }
@@ -115,15 +117,16 @@ record Placement(
     }
 
     // The node that takes over from `from`: a free one, or else one whose replica is leaving.
-    private Optional<String> successor(LogState log, String from, Predicate<String> isEligible) {
-        return firstUp(left(log, from))
+    private Optional<String> successor(
+            LogState partition, String from, Predicate<String> isEligible) {
+        return firstUp(left(partition, from))
                 .filter(isEligible)
-                .or(() -> leaving(log).filter(isUp.and(isEligible)).findFirst());
+                .or(() -> leaving(partition).filter(isUp.and(isEligible)).findFirst());
     }
 
     // Whether each remaining node has a replica, and one of those can lead.
-    private boolean isEnough(LogState log, Predicate<String> isGone) {
-        List<CopyState> staying = Assignments.staying(log);
+    private boolean isEnough(LogState partition, Predicate<String> isGone) {
+        List<CopyState> staying = Assignments.staying(partition);
         return nodes.stream()
                         .map(ClusterNode::name)
                         .filter(isGone.negate())
@@ -134,24 +137,26 @@ record Placement(
                         .anyMatch(isUp.and(isGone.negate()));
     }
 
-    /// Returns `log` with the replica on `from` moving to `to`, or to any node if `to` is empty. A
-    /// move to a node whose replica is leaving cancels that node's move.
-    LogState moved(LogState log, String from, String to) {
-        Optional<CopyState> copy = Assignments.on(log, from);
-        if (copy.isEmpty()) {
-            return log;
+    /// Returns `partition` with the replica on `from` moving to `to`, or to any node if `to` is
+    /// empty. A move to a node whose replica is leaving cancels that node's move.
+    LogState moved(LogState partition, String from, String to) {
+        Optional<CopyState> replica = Assignments.on(partition, from);
+        if (replica.isEmpty()) {
+            return partition;
         }
-        if (copy.get().getIsLeaving()) {
-            return redirected(log, to);
+        if (replica.get().getIsLeaving()) {
+            return redirected(partition, to);
         }
-        LogState left = left(log, from);
+        LogState left = left(partition, from);
         Optional<String> target =
                 to.isEmpty()
-                        ? successor(log, from, _ -> true)
+                        ? successor(partition, from, _ -> true)
                         : Optional.of(
-                                leaving(log).anyMatch(to::equals) ? to : requireFree(log, to));
+                                leaving(partition).anyMatch(to::equals)
+                                        ? to
+                                        : requireFree(partition, to));
         if (target.isPresent()) {
-            return withCopy(left, target.get());
+            return withReplica(left, target.get());
         }
         if (isEnough(left, node -> !isMember(node))) {
             return withBestLeader(left);
@@ -160,142 +165,152 @@ record Placement(
                 ("no other node is up and has room for a replica of '%s': add a node first, raise"
                                 + " max-log-copies, or shrink the cluster by stopping %s with"
                                 + " leave-on-stop")
-                        .formatted(log.getName(), from));
+                        .formatted(partition.getName(), from));
     }
 
     // A repeated move changes its target if the target is down, or if the request names another.
-    private LogState redirected(LogState log, String to) {
+    private LogState redirected(LogState partition, String to) {
         boolean isFree =
-                to.isEmpty() ? firstUp(log).isPresent() : Assignments.on(log, to).isEmpty();
-        return Assignments.staying(log).stream()
-                .filter(copy -> isFree && !Assignments.votes(copy))
+                to.isEmpty()
+                        ? firstUp(partition).isPresent()
+                        : Assignments.on(partition, to).isEmpty();
+        return Assignments.staying(partition).stream()
+                .filter(replica -> isFree && !Assignments.votes(replica))
                 .map(CopyState::getNode)
                 .filter(target -> !to.isEmpty() || !isUp.test(target))
                 .min(Comparator.comparing(isUp::test))
-                .map(target -> moved(log, target, to))
-                .orElse(log);
+                .map(target -> moved(partition, target, to))
+                .orElse(partition);
     }
 
     // The nodes whose replicas are leaving, voters first.
-    private static Stream<String> leaving(LogState log) {
-        return log.getCopiesList().stream()
+    private static Stream<String> leaving(LogState partition) {
+        return partition.getCopiesList().stream()
                 .filter(CopyState::getIsLeaving)
                 .sorted(Comparator.comparing(Assignments::isWithdrawn))
                 .map(CopyState::getNode);
     }
 
-    private static LogState left(LogState log, String node) {
-        return Assignments.with(log, node, copy -> copy.setIsLeaving(true).clearAwaitsSync());
+    private static LogState left(LogState partition, String node) {
+        return Assignments.with(
+                partition, node, replica -> replica.setIsLeaving(true).clearAwaitsSync());
     }
 
     private boolean isMember(String node) {
         return nodes.stream().anyMatch(one -> one.name().equals(node));
     }
 
-    private String requireFree(LogState log, String node) {
+    private String requireFree(LogState partition, String node) {
         if (!isMember(node) || !isUp.test(node)) {
             throw new IllegalArgumentException(
                     "no node '%s' is up; proglog servers lists the nodes".formatted(node));
         }
-        if (Assignments.on(log, node).isPresent()) {
+        if (Assignments.on(partition, node).isPresent()) {
             throw new IllegalArgumentException(
                     "%s already has a replica of '%s': choose another node"
-                            .formatted(node, log.getName()));
+                            .formatted(node, partition.getName()));
         }
-        requireToRead(node, log);
-        if (!hasRoom(node, log)) {
+        requireToRead(node, partition);
+        if (!hasRoom(node, partition)) {
             throw Rejection.failedPrecondition(
                     ("%s has %s replicas, the maximum that its max-log-copies allows: raise that"
                                     + " setting, or choose another node")
-                            .formatted(node, copies(node)));
+                            .formatted(node, replicasOn(node)));
         }
         return node;
     }
 
-    private LogState withCopy(LogState log, String node) {
-        if (Assignments.on(log, node).isPresent()) {
-            return withBestLeader(Assignments.with(log, node, copy -> copy.setIsLeaving(false)));
+    private LogState withReplica(LogState partition, String node) {
+        if (Assignments.on(partition, node).isPresent()) {
+            return withBestLeader(
+                    Assignments.with(partition, node, replica -> replica.setIsLeaving(false)));
         }
         return withBestLeader(
-                log.toBuilder()
+                partition.toBuilder()
                         .addCopies(
                                 CopyState.newBuilder().setNode(node).setPhase(Phase.PHASE_FENCED))
                         .build());
     }
 
-    private LogState withBestLeader(LogState log) {
-        List<CopyState> copies = new ArrayList<>(log.getCopiesList());
-        copies.sort(
+    private LogState withBestLeader(LogState partition) {
+        List<CopyState> replicas = new ArrayList<>(partition.getCopiesList());
+        replicas.sort(
                 Comparator.comparing(CopyState::getIsLeaving)
-                        .thenComparing(copy -> !isUp.test(copy.getNode()))
-                        .thenComparingLong(copy -> otherLogsLedBy(copy.getNode(), log)));
-        return log.toBuilder().clearCopies().addAllCopies(copies).build();
+                        .thenComparing(replica -> !isUp.test(replica.getNode()))
+                        .thenComparingLong(
+                                replica -> otherPartitionsLedBy(replica.getNode(), partition)));
+        return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
     }
 
-    private long otherLogsLedBy(String node, LogState log) {
+    private long otherPartitionsLedBy(String node, LogState partition) {
         return all.getLogsMap().values().stream()
                 .filter(other ->
-                        other.getId() != log.getId() && other.getCopies(0).getNode().equals(node))
+                        other.getId() != partition.getId()
+                                && other.getCopies(0).getNode().equals(node))
                 .count();
     }
 
-    private Optional<String> firstUp(LogState log) {
-        return best(log).map(ClusterNode::name).filter(isUp);
+    private Optional<String> firstUp(LogState partition) {
+        return best(partition).map(ClusterNode::name).filter(isUp);
     }
 
-    // The node for the next replica of `log`.
-    private Optional<ClusterNode> best(LogState log) {
+    // The node for the next replica of `partition`.
+    private Optional<ClusterNode> best(LogState partition) {
         Comparator<String> order =
                 Comparator.comparing((String node) -> !isUp.test(node))
                         .thenComparing(isDraining::test)
-                        .thenComparingLong(node -> copiesInZoneOf(node, log))
-                        .thenComparingLong(this::copies)
-                        .thenComparingLong(node -> copiesOfTopic(node, log))
-                        .thenComparingLong(node -> otherLogsLedBy(node, log));
-        return withRoom(log).min(Comparator.comparing(ClusterNode::name, order));
+                        .thenComparingLong(node -> replicasInZoneOf(node, partition))
+                        .thenComparingLong(this::replicasOn)
+                        .thenComparingLong(node -> replicasOfTopic(node, partition))
+                        .thenComparingLong(node -> otherPartitionsLedBy(node, partition));
+        return withRoom(partition).min(Comparator.comparing(ClusterNode::name, order));
     }
 
-    private long copiesInZoneOf(String node, LogState log) {
+    private long replicasInZoneOf(String node, LogState partition) {
         String own = zone.apply(node);
-        return Assignments.staying(log).stream()
-                .filter(copy -> !own.isEmpty() && own.equals(zone.apply(copy.getNode())))
+        return Assignments.staying(partition).stream()
+                .filter(replica -> !own.isEmpty() && own.equals(zone.apply(replica.getNode())))
                 .count();
     }
 
-    private long copiesOfTopic(String node, LogState log) {
-        return LogNames.partitions(LogNames.topic(log.getName()), all.getLogsMap()).stream()
-                .filter(partition -> Assignments.on(partition, node).isPresent())
+    private long replicasOfTopic(String node, LogState partition) {
+        return PartitionNames.partitions(
+                        PartitionNames.topic(partition.getName()), all.getLogsMap())
+                .stream()
+                .filter(other -> Assignments.on(other, node).isPresent())
                 .count();
     }
 
-    private Stream<ClusterNode> withRoom(LogState log) {
+    private Stream<ClusterNode> withRoom(LogState partition) {
         return nodes.stream()
-                .filter(node -> reads(node.name(), log))
+                .filter(node -> reads(node.name(), partition))
                 .filter(node ->
-                        Assignments.on(log, node.name()).isEmpty() && hasRoom(node.name(), log));
+                        Assignments.on(partition, node.name()).isEmpty()
+                                && hasRoom(node.name(), partition));
     }
 
-    private boolean reads(String node, LogState log) {
-        return format.applyAsInt(node) >= new TopicSettings(log).format();
+    private boolean reads(String node, LogState partition) {
+        return format.applyAsInt(node) >= new TopicSettings(partition).format();
     }
 
-    private void requireToRead(String node, LogState log) {
-        if (!reads(node, log)) {
+    private void requireToRead(String node, LogState partition) {
+        if (!reads(node, partition)) {
             throw Rejection.failedPrecondition(
                     "%s is too old for the settings of '%s': upgrade it"
-                            .formatted(node, log.getName()));
+                            .formatted(node, partition.getName()));
         }
     }
 
     // Consumers must be able to read the topics that have filled a cluster.
-    boolean hasRoom(String node, LogState log) {
+    boolean hasRoom(String node, LogState partition) {
         int most = limit.applyAsInt(node);
-        return copies(node) < most || (log.getName().equals(LogNames.GROUPS) && most > 0);
+        return replicasOn(node) < most
+                || (partition.getName().equals(PartitionNames.GROUPS) && most > 0);
     }
 
-    long copies(String node) {
+    long replicasOn(String node) {
         return all.getLogsMap().values().stream()
-                .filter(log -> Assignments.on(log, node).isPresent())
+                .filter(partition -> Assignments.on(partition, node).isPresent())
                 .count();
     }
 }

@@ -24,7 +24,7 @@ final class Rebalance {
     private final Placement placement;
     private final Descriptions reports;
     private final Set<String> without;
-    private final List<LogInfo> logs;
+    private final List<LogInfo> partitions;
     private final BalancePlan plan;
 
     /// Fails if there can be no plan now.
@@ -34,7 +34,7 @@ final class Rebalance {
         this.placement = placement;
         this.reports = reports;
         this.without = without;
-        this.logs = reports.of(placement.all().getLogsMap().values());
+        this.partitions = reports.of(placement.all().getLogsMap().values());
         List<BalancePlan.Node> nodes = nodes().stream().map(this::node).toList();
         long remaining = nodes.stream().filter(node -> !without.contains(node.name())).count();
         if (!without.isEmpty() && remaining < Assignments.REPLICATION_FACTOR) {
@@ -45,25 +45,27 @@ final class Rebalance {
         this.plan =
                 BalancePlan.of(
                         nodes,
-                        logs.stream()
-                                .map(log ->
-                                        new BalancePlan.Log(
-                                                log.getName(), log.getBytes(), staying(log)))
+                        partitions.stream()
+                                .map(partition ->
+                                        new BalancePlan.PartitionLoad(
+                                                partition.getName(),
+                                                partition.getBytes(),
+                                                staying(partition)))
                                 .toList());
         plan.replicas()
-                .forEach((log, planned) -> {
+                .forEach((partition, planned) -> {
                     if (planned.stream().anyMatch(without::contains)) {
                         throw Rejection.failedPrecondition(
                                 "the remaining nodes have no room for '%s': add a node, free their disks, or raise their max-log-copies"
-                                        .formatted(log));
+                                        .formatted(partition));
                     }
                 });
     }
 
     // The names of the cluster's nodes, and of former nodes that still have a replica.
     private Set<String> nodes() {
-        Set<String> names = new TreeSet<>(reports.answers().keySet());
-        logs.forEach(log -> names.addAll(staying(log)));
+        Set<String> names = new TreeSet<>(reports.responses().keySet());
+        partitions.forEach(partition -> names.addAll(staying(partition)));
         return names;
     }
 
@@ -84,45 +86,52 @@ final class Rebalance {
                                 "%1$s is down: start it, or give up its replicas with --without %1$s"
                                         .formatted(name)));
         long arriving =
-                logs.stream()
-                        .filter(log -> joining(log).anyMatch(copy -> copy.getNode().equals(name)))
-                        .mapToLong(log ->
-                                Math.max(0, log.getBytes() - replicas(log).report(name).getBytes()))
+                partitions.stream()
+                        .filter(partition ->
+                                joining(partition)
+                                        .anyMatch(replica -> replica.getNode().equals(name)))
+                        .mapToLong(partition ->
+                                Math.max(
+                                        0,
+                                        partition.getBytes()
+                                                - replicas(partition).report(name).getBytes()))
                         .sum();
         return new BalancePlan.Node(
                 name, zone, said.getMaxCopies(), said.getSpareBytes() - arriving);
     }
 
-    private LogState state(String log) {
-        return placement.all().getLogsOrThrow(log);
+    private LogState state(String partition) {
+        return placement.all().getLogsOrThrow(partition);
     }
 
-    private ReplicaSet replicas(LogInfo log) {
-        return new ReplicaSet(state(log.getName()), reports::report);
+    private ReplicaSet replicas(LogInfo partition) {
+        return new ReplicaSet(state(partition.getName()), reports::report);
     }
 
-    private List<String> staying(LogInfo log) {
-        return Assignments.staying(state(log.getName())).stream().map(CopyState::getNode).toList();
+    private List<String> staying(LogInfo partition) {
+        return Assignments.staying(state(partition.getName())).stream()
+                .map(CopyState::getNode)
+                .toList();
     }
 
-    private static Stream<CopyInfo> joining(LogInfo log) {
-        return log.getCopiesList().stream()
-                .filter(copy -> copy.getRole() == CopyInfo.Role.ROLE_JOINING);
+    private static Stream<CopyInfo> joining(LogInfo partition) {
+        return partition.getCopiesList().stream()
+                .filter(replica -> replica.getRole() == CopyInfo.Role.ROLE_JOINING);
     }
 
-    private boolean isMoving(String log) {
-        return state(log).getCopiesList().stream().anyMatch(CopyState::getIsLeaving);
+    private boolean isMoving(String partition) {
+        return state(partition).getCopiesList().stream().anyMatch(CopyState::getIsLeaving);
     }
 
     private List<LogInfo> moving() {
-        return logs.stream().filter(log -> isMoving(log.getName())).toList();
+        return partitions.stream().filter(partition -> isMoving(partition.getName())).toList();
     }
 
-    private String leader(String log) {
-        return plan.replicas(log).getFirst();
+    private String leader(String partition) {
+        return plan.replicas(partition).getFirst();
     }
 
-    /// The move to begin now, if at most `maxMoving` logs may move at once.
+    /// The move to begin now, if at most `maxMoving` partitions may move at once.
     Optional<Move> next(int maxMoving) {
         boolean hasSlot = moving().size() < maxMoving;
         return plan.moves().stream()
@@ -131,17 +140,19 @@ final class Rebalance {
                 .min(Comparator.comparing(move -> !isRescue(move)));
     }
 
-    // A move does not add to the troubles of a log, unless it replaces the replica that has them.
+    // A move does not add to the troubles of a partition, unless it replaces the replica that has
+    // them.
     private boolean mayBegin(Move move) {
-        LogState log = state(move.getLog());
-        ReplicaSet replicas = new ReplicaSet(log, reports::report);
+        LogState partition = state(move.getLog());
+        ReplicaSet replicas = new ReplicaSet(partition, reports::report);
         long othersInSync =
                 replicas.inSync().stream().filter(node -> !node.equals(move.getFrom())).count();
         return replicas.hasLeader()
-                && (Assignments.on(log, move.getTo()).isPresent()
-                        || placement.hasRoom(move.getTo(), log))
+                && (Assignments.on(partition, move.getTo()).isPresent()
+                        || placement.hasRoom(move.getTo(), partition))
                 && (isRescue(move)
-                        || (!isMoving(log.getName()) && othersInSync == log.getCopiesCount() - 1));
+                        || (!isMoving(partition.getName())
+                                && othersInSync == partition.getCopiesCount() - 1));
     }
 
     private boolean isRescue(Move move) {
@@ -151,27 +162,31 @@ final class Rebalance {
                         .contains(move.getFrom());
     }
 
-    /// The log of `move` once the move has begun.
+    /// The partition of `move` once the move has begun.
     LogState begun(Move move) {
-        LogState log = placement.moved(state(move.getLog()), move.getFrom(), move.getTo());
+        LogState partition = placement.moved(state(move.getLog()), move.getFrom(), move.getTo());
         return Assignments.preferring(
-                Assignments.with(log, move.getFrom(), copy -> copy.setAwaitsSync(true)),
+                Assignments.with(partition, move.getFrom(), replica -> replica.setAwaitsSync(true)),
                 leader(move.getLog()));
     }
 
-    /// The logs that need no further move and lack their planned leader, with that leader as the
-    /// preferred one.
+    /// The partitions that need no further move and lack their planned leader, with that leader as
+    /// the preferred one.
     List<LogState> withPlannedLeaders() {
-        return logs.stream()
+        return partitions.stream()
                 .filter(this::lacksLeader)
-                .filter(log -> staying(log).containsAll(plan.replicas(log.getName())))
-                .map(log -> Assignments.preferring(state(log.getName()), leader(log.getName())))
+                .filter(partition ->
+                        staying(partition).containsAll(plan.replicas(partition.getName())))
+                .map(partition ->
+                        Assignments.preferring(
+                                state(partition.getName()), leader(partition.getName())))
                 .toList();
     }
 
-    private boolean lacksLeader(LogInfo log) {
-        String planned = leader(log.getName());
-        return !log.getLeader().equals(planned) || !staying(log).getFirst().equals(planned);
+    private boolean lacksLeader(LogInfo partition) {
+        String planned = leader(partition.getName());
+        return !partition.getLeader().equals(planned)
+                || !staying(partition).getFirst().equals(planned);
     }
 
     /// The plan, and how far it has got.
@@ -180,32 +195,43 @@ final class Rebalance {
                 RebalanceResponse.newBuilder()
                         .addAllMoves(plan.moves())
                         .addAllMoving(moving().stream().map(LogInfo::getName).toList())
-                        .setLeaderChanges((int) logs.stream().filter(this::lacksLeader).count())
-                        .setLag(logs.stream().mapToLong(Rebalance::lag).sum())
+                        .setLeaderChanges(
+                                (int) partitions.stream().filter(this::lacksLeader).count())
+                        .setLag(partitions.stream().mapToLong(Rebalance::lag).sum())
                         .addAllLackingZones(plan.lackingZones())
                         .setObstacle(obstacle());
         nodes().forEach(node -> response.addNodes(describe(node)));
         return response;
     }
 
-    private static long lag(LogInfo log) {
-        return joining(log).mapToLong(copy -> log.getNext() - copy.getNext()).sum();
+    private static long lag(LogInfo partition) {
+        return joining(partition)
+                .mapToLong(replica -> partition.getNext() - replica.getNext())
+                .sum();
     }
 
     private RebalanceResponse.Node describe(String node) {
-        List<LogInfo> now = logs.stream().filter(log -> staying(log).contains(node)).toList();
+        List<LogInfo> now =
+                partitions.stream().filter(partition -> staying(partition).contains(node)).toList();
         List<LogInfo> planned =
-                logs.stream().filter(log -> plan.replicas(log.getName()).contains(node)).toList();
+                partitions.stream()
+                        .filter(partition -> plan.replicas(partition.getName()).contains(node))
+                        .toList();
         return RebalanceResponse.Node.newBuilder()
                 .setName(node)
                 .setZone(placement.zone().apply(node))
                 .setReplicas(now.size())
                 .setPlannedReplicas(planned.size())
-                .setLeaders((int) logs.stream().filter(log -> log.getLeader().equals(node)).count())
+                .setLeaders(
+                        (int)
+                                partitions.stream()
+                                        .filter(partition -> partition.getLeader().equals(node))
+                                        .count())
                 .setPlannedLeaders(
                         (int)
                                 planned.stream()
-                                        .filter(log -> leader(log.getName()).equals(node))
+                                        .filter(partition ->
+                                                leader(partition.getName()).equals(node))
                                         .count())
                 .setBytes(now.stream().mapToLong(LogInfo::getBytes).sum())
                 .setPlannedBytes(planned.stream().mapToLong(LogInfo::getBytes).sum())
@@ -213,34 +239,37 @@ final class Rebalance {
                 .build();
     }
 
-    // The trouble of the first log that is waited for.
+    // The trouble of the first partition that is waited for.
     private String obstacle() {
-        if (logs.stream().anyMatch(this::isCopying)
+        if (partitions.stream().anyMatch(this::isCopying)
                 || (moving().isEmpty() && next(1).isPresent())) {
             return "";
         }
         Stream<LogInfo> unplaced =
-                logs.stream()
-                        .filter(log -> !staying(log).containsAll(plan.replicas(log.getName())));
-        return Stream.of(moving().stream(), unplaced, logs.stream().filter(this::lacksLeader))
+                partitions.stream()
+                        .filter(partition ->
+                                !staying(partition)
+                                        .containsAll(plan.replicas(partition.getName())));
+        return Stream.of(moving().stream(), unplaced, partitions.stream().filter(this::lacksLeader))
                 .flatMap(waiting -> waiting)
                 .findFirst()
-                .map(log -> "'%s' %s".formatted(log.getName(), trouble(log)))
+                .map(partition -> "'%s' %s".formatted(partition.getName(), trouble(partition)))
                 .orElse("");
     }
 
-    private boolean isCopying(LogInfo log) {
-        return !log.getLeader().isEmpty()
-                && joining(log).anyMatch(copy -> replicas(log).works(copy.getNode()));
+    private boolean isCopying(LogInfo partition) {
+        return !partition.getLeader().isEmpty()
+                && joining(partition)
+                        .anyMatch(replica -> replicas(partition).works(replica.getNode()));
     }
 
-    private String trouble(LogInfo log) {
-        if (log.getLeader().isEmpty()) {
+    private String trouble(LogInfo partition) {
+        if (partition.getLeader().isEmpty()) {
             return "has no leader";
         }
-        return log.getCopiesList().stream()
-                .filter(copy -> !copy.getProblem().isEmpty())
-                .map(copy -> "on %s: %s".formatted(copy.getNode(), copy.getProblem()))
+        return partition.getCopiesList().stream()
+                .filter(replica -> !replica.getProblem().isEmpty())
+                .map(replica -> "on %s: %s".formatted(replica.getNode(), replica.getProblem()))
                 .findFirst()
                 .orElse("is changing its replicas or its leader");
     }

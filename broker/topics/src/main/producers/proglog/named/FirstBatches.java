@@ -3,14 +3,14 @@ package proglog.named;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// Keeps the batches of a producer in order while the log has none of them. Not thread-safe.
+/// Keeps the batches of a producer in order while the partition has none of them. Not thread-safe.
 ///
-/// The log accepts any sequence from an unknown producer, as Kafka does. If its first batch has
-/// failed and will be retried, the second one, which is in flight, would be stored before it.
+/// The partition accepts any sequence from an unknown producer, as Kafka does. If its first batch
+/// has failed and will be retried, the second one, which is in flight, would be stored before it.
 /// Kafka's clients retry their oldest batch first. So a batch in doubt fails once with a retriable
 /// error, and is accepted when it returns, unless an earlier batch has failed in between.
 ///
-/// @param <K> identifies a producer in one log
+/// @param <K> identifies a producer in one partition
 public final class FirstBatches<K> {
 
     private static final int MAX_PRODUCERS = 1024;
@@ -41,7 +41,7 @@ public final class FirstBatches<K> {
                 : batch.isAfter(failed);
     }
 
-    /// Evicts the failure of `producer`, whose next batch is on its way into the log.
+    /// Evicts the failure of `producer`, whose next batch is on its way into the partition.
     public void remove(K producer) {
         lastFailed.remove(producer);
     }

@@ -46,8 +46,9 @@ final class Sequences {
 
     private static final Logger logger = LoggerFactory.getLogger(Sequences.class);
 
-    private final LogState log;
-    private final long created; // an older producer may have known an earlier log of this name
+    private final LogState partition;
+    private final long
+            created; // an older producer may have known an earlier partition of this name
     private final Recovery recovery;
     // The lock is never held while Raft is called: a proposal may wait for the applying thread.
     private BatchTable applied = new BatchTable();
@@ -73,10 +74,10 @@ final class Sequences {
         }
     }
 
-    Sequences(LogState log) {
-        this.log = log;
-        this.created = log.getCreatedMillis() << TIME_SHIFT;
-        this.recovery = History.of(log).last();
+    Sequences(LogState partition) {
+        this.partition = partition;
+        this.created = partition.getCreatedMillis() << TIME_SHIFT;
+        this.recovery = History.of(partition).last();
         this.horizon = created;
     }
 
@@ -188,7 +189,7 @@ final class Sequences {
                 ("'%s' remembers %s batches of idempotent producers, each for a day, and a further"
                                 + " producer must wait until some expire: reuse producers, or set"
                                 + " enable.idempotence=false in short-lived ones")
-                        .formatted(log.getName(), MAX_BATCHES);
+                        .formatted(partition.getName(), MAX_BATCHES);
         if (hour != warnedHour) {
             warnedHour = hour;
             logger.warn("{}", reason);
@@ -224,7 +225,7 @@ final class Sequences {
         applied.add(row);
     }
 
-    /// Records that the log has applied an append with the time `millis`.
+    /// Records that the partition has applied an append with the time `millis`.
     synchronized void expire(long millis) {
         applied.expire(BatchTable.hour(millis), row -> horizon = Math.max(horizon, row.producer()));
     }

@@ -15,8 +15,8 @@ import proglog.named.v1.LogState;
 
 /// What the metadata of a call to `logs.v1.Logs` says. Immutable.
 ///
-/// @param name of the log; empty if the call names none
-/// @param id of the log, in hexadecimal; empty if any log of that name will do
+/// @param name of the partition; empty if the call names none
+/// @param id of the partition, in hexadecimal; empty if any partition of that name will do
 record Calls(String name, Optional<String> id, Values values) {
 
     private static final Metadata.Key<String> NAME = key("proglog-log");
@@ -38,22 +38,23 @@ record Calls(String name, Optional<String> id, Values values) {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the call names no log in its metadata proglog-log");
         }
-        LogNames.require(name);
+        PartitionNames.require(name);
     }
 
-    /// The log among `logs`, by name, that the call is for.
-    Optional<LogState> find(Map<String, LogState> logs) {
-        return Optional.ofNullable(logs.get(name))
-                .filter(log -> id.isEmpty() || id.get().equals(Long.toHexString(log.getId())));
+    /// The partition among `partitions`, by name, that the call is for.
+    Optional<LogState> find(Map<String, LogState> partitions) {
+        return Optional.ofNullable(partitions.get(name))
+                .filter(partition ->
+                        id.isEmpty() || id.get().equals(Long.toHexString(partition.getId())));
     }
 
-    /// Like [#find], but fails if there is no such log.
-    LogState require(Map<String, LogState> logs) {
+    /// Like [#find], but fails if there is no such partition.
+    LogState require(Map<String, LogState> partitions) {
         requireName();
-        return find(logs).orElseThrow(this::missing);
+        return find(partitions).orElseThrow(this::missing);
     }
 
-    // The client of a log that is deleted must not retry its call, as after a restore.
+    // The client of a partition that is deleted must not retry its call, as after a restore.
     private RuntimeException missing() {
         if (id.isEmpty()) {
             return unknown(name);
@@ -72,18 +73,21 @@ record Calls(String name, Optional<String> id, Values values) {
                         .build());
     }
 
-    /// The failure of a call for the log `name`, which does not exist.
+    /// The failure of a call for the partition `name`, which does not exist.
     static RuntimeException unknown(String name) {
-        return Status.NOT_FOUND
-                .withDescription(
-                        "there is no log '%1$s'; to create it: proglog log create %1$s"
-                                .formatted(name))
-                .asRuntimeException();
+        String topic = PartitionNames.topic(name);
+        String problem =
+                topic.equals(name)
+                        ? "there is no topic '%1$s'; to create it: proglog topic create %1$s"
+                                .formatted(name)
+                        : "there is no partition '%s'; see proglog topic describe %s"
+                                .formatted(name, topic);
+        return Status.NOT_FOUND.withDescription(problem).asRuntimeException();
     }
 
     /// Ends a unary call with the result of `work`.
-    static <A> void answer(StreamObserver<A> answers, Supplier<A> work) {
-        answers.onNext(CallThread.run(work));
-        answers.onCompleted();
+    static <A> void respond(StreamObserver<A> responses, Supplier<A> work) {
+        responses.onNext(CallThread.run(work));
+        responses.onCompleted();
     }
 }

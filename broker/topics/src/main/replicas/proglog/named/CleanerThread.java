@@ -41,7 +41,8 @@ final class CleanerThread {
     private final DoubleCounter seconds;
     private final Map<Replica, Deadline> retries = new WeakHashMap<>();
     private long
-            behindBytes; // at this size of the log, the cleaning is too slow; 0 until it is known
+            behindBytes; // at this size of the partition, the cleaning is too slow; 0 until it is
+                         // known
     private long sliceNanos; // when the slice began
     private long appended; // the sum of all replicas' ends at that time
 
@@ -50,7 +51,7 @@ final class CleanerThread {
         this.cleanings =
                 meter.counterBuilder("proglog.logs.cleanings")
                         .setUnit("{cleaning}")
-                        .setDescription("Cleanings of compacted logs, by result")
+                        .setDescription("Cleanings of compacted partitions, by result")
                         .build();
         this.seconds =
                 meter.counterBuilder("proglog.logs.cleaning")
@@ -101,16 +102,16 @@ final class CleanerThread {
     // A cleaning that cannot succeed takes a small part of the thread's time.
     private void failed(Replica replica, Throwable failure, Duration took) {
         Duration pause = AFTER_FAILURE.plus(took.multipliedBy(CleanupPolicy.SLACK));
-        LogState log = replica.state();
+        LogState partition = replica.state();
         count("failed", 1);
         retries.put(replica, Deadline.after(pause));
         logger.warn(
-                "log '{}' cannot be compacted, trying again in {} s: {}",
-                log.getName(),
+                "partition '{}' cannot be compacted, trying again in {} s: {}",
+                partition.getName(),
                 pause.toSeconds(),
                 failure.toString());
         if (failure instanceof CorruptLogException corruption
-                && routes.node().reports().replicas(log).inSync().size()
+                && routes.node().reports().replicas(partition).inSync().size()
                         >= Assignments.REPLICATION_FACTOR) {
             replica.fail(corruption); // the other replicas replace its files
         }
@@ -122,7 +123,7 @@ final class CleanerThread {
         }
         if (lacksRoom(replica)) {
             throw new LogUnavailableException(
-                    "the disk has no room for the live records: delete a log, or enlarge the"
+                    "the disk has no room for the live records: delete a topic, or enlarge the"
                             + " volume");
         }
         if (System.nanoTime() - sliceNanos >= SLICE_NANOS) {

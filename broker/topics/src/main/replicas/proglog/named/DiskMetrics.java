@@ -42,9 +42,10 @@ final class DiskMetrics implements StorageListener {
                 .build();
     }
 
-    /// Counts that the replica of `log` on this node was corrupt, and is being replaced.
-    static void countDamage(Meter meter, LogState log) {
-        damaged(meter).add(1, Attributes.of(AttributeKey.stringKey("proglog.log"), log.getName()));
+    /// Counts that the replica of `partition` on this node was corrupt, and is being replaced.
+    static void countDamage(Meter meter, LogState partition) {
+        damaged(meter)
+                .add(1, Attributes.of(AttributeKey.stringKey("proglog.log"), partition.getName()));
     }
 
     @Override

@@ -103,11 +103,11 @@ final class DiskWatch {
                 .state()
                 .getLogsMap()
                 .values()
-                .forEach(log ->
+                .forEach(partition ->
                         routes.reconciler()
-                                .open(log)
-                                .ifPresent(copy -> {
-                                    var _ = copy.controller().handOver(log);
+                                .open(partition)
+                                .ifPresent(replica -> {
+                                    var _ = replica.controller().handOver(partition);
                                 }));
     }
 }

@@ -3,22 +3,23 @@ package proglog.named;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Decides when a replica starts an election, once a majority of the replicas agrees that the log
-/// has no leader. Not thread-safe.
+/// Decides when a replica starts an election, once a majority of the replicas agrees that the
+/// partition has no leader. Not thread-safe.
 ///
 /// This agreement replaces Raft's pre-vote: a partitioned node cannot depose a leader. The replicas
 /// become candidates in turn, because the first may lack entries. A replica that learns of an
 /// election skips a turn, because it may not know the winner yet and would depose it.
 ///
-/// Turns pass more slowly while many of the node's logs need a leader. Their elections share a disk
-/// and the CPUs, and a second candidate would only add to the work that delays the first. Once most
-/// logs have a leader, the remaining logs wait no longer than a single log would.
+/// Turns pass more slowly while many of the node's partitions need a leader. Their elections share
+/// a disk and the CPUs, and a second candidate would only add to the work that delays the first.
+/// Once most partitions have a leader, the remaining partitions wait no longer than a single
+/// partition would.
 final class ElectionTurns {
 
     private static final long FIRST_TURN_NANOS = Duration.ofMillis(200).toNanos();
     private static final long TURN_NANOS = Duration.ofMillis(700).toNanos();
 
-    private static final long NANOS_PER_OTHER_LOG = Duration.ofMillis(25).toNanos();
+    private static final long NANOS_PER_OTHER_PARTITION = Duration.ofMillis(25).toNanos();
 
     private long term;
     private Optional<Long> termSince = Optional.empty(); // empty if it was opened in that term
@@ -31,7 +32,7 @@ final class ElectionTurns {
         this.term = term;
     }
 
-    /// The log has a leader, or too few replicas say that it has none.
+    /// The partition has a leader, or too few replicas say that it has none.
     void disagree() {
         countedUntil = Optional.empty();
         waitedNanos = 0;
@@ -49,9 +50,9 @@ final class ElectionTurns {
     /// Whether the replica starts an election at `nanos`.
     ///
     /// @param place its place among the replicas that may be candidates, from 0
-    /// @param leaderless how many of the node's logs need a leader
+    /// @param leaderless how many of the node's partitions need a leader
     boolean takeTurn(int place, long leaderless, long nanos) {
-        long turnNanos = TURN_NANOS + Math.max(0, leaderless - 1) * NANOS_PER_OTHER_LOG;
+        long turnNanos = TURN_NANOS + Math.max(0, leaderless - 1) * NANOS_PER_OTHER_PARTITION;
         long counted = countedUntil.orElse(nanos + (term == 0 ? 0 : FIRST_TURN_NANOS));
         countedUntil = Optional.of(nanos - counted < 0 ? counted : nanos);
         if (nanos - counted < 0) {

@@ -16,7 +16,7 @@ import proglog.OffsetRange;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.ConsumeResponse;
 
-/// Fails a stream that would give a client a wrong picture of a compacted log. Thread-safe.
+/// Fails a stream that would give a client a wrong picture of a compacted partition. Thread-safe.
 ///
 /// A released client that reconnects reads its last record again, and discards it. If compaction
 /// has removed that record, the client would discard the next one. So a stream begins in a gap only
@@ -63,8 +63,8 @@ record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones) implements Ser
     private void check(ConsumeResponse first, long expected) {
         if (mayLackTombstones.getAsBoolean()) {
             throw new LogUnavailableException(
-                    "this replica of a compacted log is out of sync, and may hold keys that were"
-                            + " deleted; retry when the log has a leader");
+                    "this replica of a compacted partition is out of sync, and may hold keys that"
+                        + " were deleted; retry when the partition has a leader");
         }
         long offset =
                 first.hasRecord()

@@ -17,7 +17,7 @@ import proglog.grpc.CallThread;
 import proglog.grpc.LogService;
 import proglog.loadbalance.ClusterService;
 
-/// The positions in a named log: those that its consumers have saved, and in a list also those of
+/// The positions in a partition: those that its consumers have saved, and in a list also those of
 /// consumer groups. Thread-safe.
 final class PositionsService extends ClusterGrpc.ClusterImplBase {
 
@@ -43,22 +43,22 @@ final class PositionsService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void savePosition(
-            SavePositionRequest request, StreamObserver<SavePositionResponse> answers) {
+            SavePositionRequest request, StreamObserver<SavePositionResponse> responses) {
         var _ = CallThread.run(() -> ofConsumer(request.getName()));
-        own.savePosition(request, answers);
+        own.savePosition(request, responses);
     }
 
     @Override
     public void getPosition(
-            GetPositionRequest request, StreamObserver<GetPositionResponse> answers) {
-        own.getPosition(request, answers);
+            GetPositionRequest request, StreamObserver<GetPositionResponse> responses) {
+        own.getPosition(request, responses);
     }
 
     @Override
     public void listPositions(
-            ListPositionsRequest request, StreamObserver<ListPositionsResponse> answers) {
-        Calls.answer(
-                answers,
+            ListPositionsRequest request, StreamObserver<ListPositionsResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     Map<String, Long> all =
                             new LinkedHashMap<>(log.positions().all(LogService.deadline()));

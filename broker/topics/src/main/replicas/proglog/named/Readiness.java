@@ -15,16 +15,16 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
-/// Passes while the named logs can rely on this node, so that another node may be stopped: each of
+/// Passes while the partitions can rely on this node, so that another node may be stopped: each of
 /// its replicas votes and has caught up. Thread-safe.
 ///
 /// Two kinds of replica are not waited for. A replica that a creation or a move brings to a ready
-/// node replaces nothing that the log has relied on. A replica whose log cannot elect a leader
-/// would never catch up; the note names that log.
+/// node replaces nothing that the partition has relied on. A replica whose partition cannot elect a
+/// leader would never catch up; the note names that partition.
 final class Readiness {
 
-    private static final Duration NEW_LOG = Duration.ofMinutes(1);
-    private static final int DETAILED = 5; // logs in a problem; the others are counted
+    private static final Duration NEW_PARTITION = Duration.ofMinutes(1);
+    private static final int DETAILED = 5; // partitions in a problem; the others are counted
 
     private final ReplicaContext node;
     private final Reconciler reconciler;
@@ -43,27 +43,29 @@ final class Readiness {
     /// Why the node is not ready; empty if it is.
     synchronized Optional<String> problem() {
         if (!reconciler.isCurrent()) {
-            return Optional.of("this node has not loaded the list of named logs yet");
+            return Optional.of("this node has not loaded the catalogue yet");
         }
         CatalogueState all = node.catalogue().state();
         List<String> waiting = new ArrayList<>();
         List<String> stranded = new ArrayList<>();
         List<String> dependent = new ArrayList<>();
         Set<String> held = new HashSet<>();
-        for (LogState log : sorted(all)) {
-            Optional<CopyState> own = Assignments.on(log, node.name());
-            ReplicaSet replicas = reports.replicas(log);
-            own.ifPresent(_ -> held.add(Assignments.group(log)));
+        for (LogState partition : sorted(all)) {
+            Optional<CopyState> own = Assignments.on(partition, node.name());
+            ReplicaSet replicas = reports.replicas(partition);
+            own.ifPresent(_ -> held.add(Assignments.group(partition)));
             Optional<String> reason =
-                    own.isPresent() ? reason(replicas, own.get()) : awaitedTopUp(all, log);
-            if (LogFormat.isTooNew(replicas.report(node.name()).getProblem())) {
-                waiting.add(log.getName() + ": a later version has written it; upgrade this node");
+                    own.isPresent() ? reason(replicas, own.get()) : awaitedTopUp(all, partition);
+            if (ClusterFormat.isTooNew(replicas.report(node.name()).getProblem())) {
+                waiting.add(
+                        partition.getName()
+                                + ": a later version has written it; upgrade this node");
             } else if (isStranded(replicas, own)) {
-                stranded.add(log.getName());
+                stranded.add(partition.getName());
             } else if (reason.isPresent()) {
-                waiting.add("%s: %s".formatted(log.getName(), reason.get()));
+                waiting.add("%s: %s".formatted(partition.getName(), reason.get()));
             } else if (own.filter(Assignments::votes).isPresent() && dependsOnThisNode(replicas)) {
-                dependent.add(log.getName());
+                dependent.add(partition.getName());
             }
         }
         reliedOn.retainAll(held);
@@ -74,35 +76,38 @@ final class Readiness {
 
     private static List<LogState> sorted(CatalogueState all) {
         return all.getLogsMap().values().stream()
-                .sorted(Comparator.comparing(LogState::getName, LogNames.ORDER))
+                .sorted(Comparator.comparing(LogState::getName, PartitionNames.ORDER))
                 .toList();
     }
 
     private Optional<String> reason(ReplicaSet replicas, CopyState own) {
-        LogState log = replicas.log();
+        LogState partition = replicas.partition();
         if (own.getIsLeaving() && !Assignments.votes(own)) {
             return Optional.empty();
         }
         Optional<String> reason = lack(replicas, own);
         if (!hasPassed || reason.isEmpty()) {
-            reliedOn.add(Assignments.group(log));
+            reliedOn.add(Assignments.group(partition));
         }
-        return reason.filter(
-                _ -> reliedOn.contains(Assignments.group(log)) || !isArriving(log, own));
+        return reason.filter(_ ->
+                reliedOn.contains(Assignments.group(partition)) || !isArriving(partition, own));
     }
 
-    // The founder of an older log has missed records: its node was paused or partitioned. A log
-    // that is topped up has too few replicas without the new one.
-    private static boolean isArriving(LogState log, CopyState own) {
+    // The founder of an older partition has missed records: its node was paused or partitioned. A
+    // partition that is topped up has too few replicas without the new one.
+    private static boolean isArriving(LogState partition, CopyState own) {
         return own.getPhase() == Phase.PHASE_FOUNDER
-                ? System.currentTimeMillis() - log.getCreatedMillis() < NEW_LOG.toMillis()
+                ? System.currentTimeMillis() - partition.getCreatedMillis()
+                        < NEW_PARTITION.toMillis()
                 : Assignments.votes(own)
-                        || log.getCopiesList().stream().anyMatch(CopyState::getIsLeaving);
+                        || partition.getCopiesList().stream().anyMatch(CopyState::getIsLeaving);
     }
 
     private Optional<String> lack(ReplicaSet replicas, CopyState own) {
         Optional<CatchUp> open =
-                reconciler.open(replicas.log()).map(copy -> copy.controller().catchUp());
+                reconciler
+                        .open(replicas.partition())
+                        .map(replica -> replica.controller().catchUp());
         CopyReport report = replicas.report(node.name());
         if (open.isEmpty() || !report.getIsOpen()) {
             return Optional.of(Descriptions.outage(own, report));
@@ -121,30 +126,32 @@ final class Readiness {
     }
 
     // A node that joins a small cluster gets its replicas only after it has become a voter.
-    private Optional<String> awaitedTopUp(CatalogueState all, LogState log) {
+    private Optional<String> awaitedTopUp(CatalogueState all, LogState partition) {
         boolean isDue =
                 !hasPassed
-                        && log.getCopiesCount() < Assignments.REPLICATION_FACTOR
-                        && node.placement(all).hasRoom(node.name(), log)
-                        && log.getCopiesList().stream()
-                                .noneMatch(copy -> reports.isDown(copy.getNode()));
+                        && partition.getCopiesCount() < Assignments.REPLICATION_FACTOR
+                        && node.placement(all).hasRoom(node.name(), partition)
+                        && partition.getCopiesList().stream()
+                                .noneMatch(replica -> reports.isDown(replica.getNode()));
         return isDue ? Optional.of("it waits to get a replica") : Optional.empty();
     }
 
-    // A replica that is not a voter is itself a reason why its log has no leader. It waits for a
-    // node that is down, until that node has left the cluster.
+    // A replica that is not a voter is itself a reason why its partition has no leader. It waits
+    // for a node that is down, until that node has left the cluster.
     private boolean isStranded(ReplicaSet replicas, Optional<CopyState> own) {
         if (replicas.hasLeader() || !reports.areFresh()) {
             return false;
         }
         boolean lacksVote =
-                own.filter(copy -> !Assignments.votes(copy) && copy.getPhase() != Phase.PHASE_SEED)
+                own.filter(replica ->
+                                !Assignments.votes(replica)
+                                        && replica.getPhase() != Phase.PHASE_SEED)
                         .isPresent();
         return replicas.isStranded(
                 name -> reports.isDown(name) && (!lacksVote || reports.node(name).isEmpty()),
                 reconciler
-                        .open(replicas.log())
-                        .filter(copy -> haveMoved(copy.log().consensus().nodes()))
+                        .open(replicas.partition())
+                        .filter(replica -> haveMoved(replica.log().consensus().nodes()))
                         .isPresent());
     }
 
@@ -155,15 +162,15 @@ final class Readiness {
         return !voters.isEmpty() && 2 * known <= voters.size();
     }
 
-    // In a cluster of one or two, every log depends on every node.
+    // In a cluster of one or two, every partition depends on every node.
     private boolean dependsOnThisNode(ReplicaSet replicas) {
-        return replicas.log().getCopiesCount() >= Assignments.REPLICATION_FACTOR
+        return replicas.partition().getCopiesCount() >= Assignments.REPLICATION_FACTOR
                 && replicas.hasLeader()
                 && !replicas.hasMajorityWithout(node.name());
     }
 
     private static String summary(List<String> waiting) {
-        return "%s of its replicas of named logs %s not ready. %s%s"
+        return "%s of its replicas %s not ready. %s%s"
                 .formatted(
                         waiting.size(),
                         waiting.size() == 1 ? "is" : "are",
@@ -175,19 +182,19 @@ final class Readiness {
         List<String> parts = new ArrayList<>();
         if (!stranded.isEmpty()) {
             parts.add(
-                    "not waiting for logs that have no leader and cannot elect one (see ./proglog"
-                            + " log describe): "
+                    "not waiting for partitions that have no leader and cannot elect one (see"
+                        + " ./proglog log describe): "
                             + String.join(", ", stranded));
         }
         if (!dependent.isEmpty()) {
             parts.add(
-                    "logs that lose their majority if this node stops: "
+                    "partitions that lose their majority if this node stops: "
                             + String.join(", ", dependent));
         }
         return String.join("; ", parts);
     }
 
-    /// The logs that the last check has not waited for, and those that depend on this node.
+    /// The partitions that the last check has not waited for, and those that depend on this node.
     String note() {
         return note;
     }

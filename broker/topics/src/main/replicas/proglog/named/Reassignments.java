@@ -13,9 +13,9 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 
-/// Keeps the replicas on the nodes of the cluster, which are the voters of the default log: a log
-/// has three replicas there, or one on each node. It only changes the catalogue, and each log's
-/// [VoterController] does the rest. Thread-safe.
+/// Keeps the replicas on the nodes of the cluster, which are the voters of the default log: a
+/// partition has three replicas there, or one on each node. It only changes the catalogue, and each
+/// partition's [VoterController] does the rest. Thread-safe.
 final class Reassignments {
 
     private static final Logger logger = LoggerFactory.getLogger(Reassignments.class);
@@ -39,8 +39,8 @@ final class Reassignments {
         this.reports = node.reports();
     }
 
-    /// On the leader of the default log, begins to top up the logs that have too few replicas, and
-    /// to replace the replicas of nodes that have departed. It does not wait.
+    /// On the leader of the default log, begins to top up the partitions that have too few
+    /// replicas, and to replace the replicas of nodes that have departed. It does not wait.
     void look(CatalogueState all) {
         if (node.editor().cluster().leadership().isSelf()
                 && !changed(all, this::due).equals(all)
@@ -49,12 +49,12 @@ final class Reassignments {
         }
     }
 
-    private LogState due(Placement placement, LogState log) {
+    private LogState due(Placement placement, LogState partition) {
         Predicate<String> hasDeparted =
                 name -> reports.node(name).isEmpty() && reports.isSilentFor(name, departed);
-        LogState vacated = placement.vacated(log, hasDeparted);
-        return vacated.equals(log) || !reports.replicas(log).hasLeader()
-                ? placement.toppedUp(log)
+        LogState vacated = placement.vacated(partition, hasDeparted);
+        return vacated.equals(partition) || !reports.replicas(partition).hasLeader()
+                ? placement.toppedUp(partition)
                 : vacated;
     }
 
@@ -78,10 +78,10 @@ final class Reassignments {
     private CatalogueState changed(
             CatalogueState all, BiFunction<Placement, LogState, LogState> change) {
         CatalogueState after = all;
-        for (LogState log : all.getLogsMap().values()) {
-            LogState next = change.apply(node.placement(after), log);
-            if (!next.equals(log)) {
-                after = after.toBuilder().putLogs(log.getName(), next).build();
+        for (LogState partition : all.getLogsMap().values()) {
+            LogState next = change.apply(node.placement(after), partition);
+            if (!next.equals(partition)) {
+                after = after.toBuilder().putLogs(partition.getName(), next).build();
             }
         }
         return after;
@@ -91,7 +91,8 @@ final class Reassignments {
     /// the default log. Waits some seconds at most; a move that has begun continues without this
     /// node.
     ///
-    /// @param isForGood whether it gives up all, and not only those that a log's majority needs
+    /// @param isForGood whether it gives up all, and not only those that a partition's majority
+    ///   needs
     void leave(boolean isForGood) {
         if (!node.catalogue().isInUse()
                 || (!isForGood && reports.nodes().size() <= Assignments.REPLICATION_FACTOR)) {
@@ -102,8 +103,10 @@ final class Reassignments {
         Predicate<String> isGone =
                 name -> name.equals(node.name()) || (isForGood && reports.node(name).isEmpty());
         BiFunction<Placement, LogState, LogState> change =
-                (placement, log) ->
-                        isForGood || needsThisNode(log) ? placement.vacated(log, isGone) : log;
+                (placement, partition) ->
+                        isForGood || needsThisNode(partition)
+                                ? placement.vacated(partition, isGone)
+                                : partition;
         CatalogueState all = node.catalogue().state();
         if (changed(all, change).equals(all)) {
             return;
@@ -112,9 +115,9 @@ final class Reassignments {
             var _ = edit(change, deadline);
             if (!deadline.poll(POLL_PERIOD, () -> leaving().isEmpty())) {
                 logger.warn(
-                        "this node stops before it has handed over its replicas of {}; if a log is"
-                                + " left without a leader, start the node again until ./proglog log"
-                                + " list shows no replica that leaves",
+                        "this node stops before it has handed over its replicas of {}; if a"
+                            + " partition is left without a leader, start the node again until"
+                            + " ./proglog log list shows no replica that leaves",
                         leaving());
             }
         } catch (CommitLogException failure) {
@@ -122,18 +125,18 @@ final class Reassignments {
         }
     }
 
-    private boolean needsThisNode(LogState log) {
+    private boolean needsThisNode(LogState partition) {
         long others =
-                reports.replicas(log).inSync().stream()
+                reports.replicas(partition).inSync().stream()
                         .filter(name -> !name.equals(node.name()))
                         .count();
-        return 2 * others <= log.getCopiesList().stream().filter(Assignments::votes).count();
+        return 2 * others <= partition.getCopiesList().stream().filter(Assignments::votes).count();
     }
 
     private List<String> leaving() {
         return node.catalogue().state().getLogsMap().values().stream()
-                .filter(log ->
-                        Assignments.on(log, node.name())
+                .filter(partition ->
+                        Assignments.on(partition, node.name())
                                 .filter(CopyState::getIsLeaving)
                                 .isPresent())
                 .map(LogState::getName)

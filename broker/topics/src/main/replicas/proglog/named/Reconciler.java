@@ -21,7 +21,7 @@ import proglog.named.v1.NodeReport;
 import proglog.storage.DurableFiles;
 
 /// The thread that reconciles all replicas of this node, twice a second and after each event.
-/// Without named logs and Kafka's port it only waits. Thread-safe.
+/// Without partitions and Kafka's port it only waits. Thread-safe.
 final class Reconciler {
 
     private static final Logger logger = LoggerFactory.getLogger(Reconciler.class);
@@ -36,7 +36,8 @@ final class Reconciler {
 
     private final ReplicaContext node;
     private final Semaphore events;
-    private final Map<Long, ReplicaLifecycle> copies = new ConcurrentHashMap<>(); // by the log's id
+    private final Map<Long, ReplicaLifecycle> replicas =
+            new ConcurrentHashMap<>(); // by the partition's id
     private final Reassignments reassignments;
     private volatile boolean isCurrent; // only ever becomes true
     private volatile boolean isStopping; // the same
@@ -67,7 +68,7 @@ final class Reconciler {
                 logger.debug("the replicas could not be reconciled", failure);
             }
             // Every replica causes events, and every pass visits all replicas.
-            Duration rest = REST_PER_REPLICA.multipliedBy(Math.min(copies.size(), MANY_REPLICAS));
+            Duration rest = REST_PER_REPLICA.multipliedBy(Math.min(replicas.size(), MANY_REPLICAS));
             Thread.sleep(rest);
             if (events.tryAcquire(period().minus(rest).toNanos(), TimeUnit.NANOSECONDS)) {
                 events.drainPermits();
@@ -102,15 +103,19 @@ final class Reconciler {
             return;
         }
         CatalogueState all = node.catalogue().state();
-        copies.values().removeIf(ReplicaLifecycle::isDeleted);
+        replicas.values().removeIf(ReplicaLifecycle::isDeleted);
         Map<Long, LogState> assigned = new HashMap<>();
         all.getLogsMap().values().stream()
-                .filter(log -> Assignments.on(log, node.name()).isPresent())
-                .forEach(log -> assigned.put(log.getId(), log));
+                .filter(partition -> Assignments.on(partition, node.name()).isPresent())
+                .forEach(partition -> assigned.put(partition.getId(), partition));
         assigned.keySet().forEach(this::keep);
         long leaderless =
-                orphans + copies.values().stream().filter(copy -> copy.open().isEmpty()).count();
-        copies.forEach((id, copy) -> copy.look(Optional.ofNullable(assigned.get(id)), leaderless));
+                orphans
+                        + replicas.values().stream()
+                                .filter(replica -> replica.open().isEmpty())
+                                .count();
+        replicas.forEach(
+                (id, replica) -> replica.look(Optional.ofNullable(assigned.get(id)), leaderless));
         noteOrphans();
         reassignments.look(all);
         sweep(all);
@@ -122,7 +127,7 @@ final class Reconciler {
         reported =
                 node.reports().nodes().stream().map(one -> node.reports().of(one.name())).toList();
         boolean skips =
-                copies.size() >= MANY_REPLICAS
+                replicas.size() >= MANY_REPLICAS
                         && skippedLooks < MAX_SKIPPED_LOOKS
                         && orphans == 0
                         && eager.hasPassed()
@@ -133,13 +138,13 @@ final class Reconciler {
 
     private synchronized void keep(long id) {
         if (!isClosed) {
-            copies.computeIfAbsent(id, _ -> new ReplicaLifecycle(node, id));
+            replicas.computeIfAbsent(id, _ -> new ReplicaLifecycle(node, id));
         }
     }
 
     /// The replicas that are open.
     List<Replica> replicas() {
-        return copies.values().stream().flatMap(copy -> copy.open().stream()).toList();
+        return replicas.values().stream().flatMap(replica -> replica.open().stream()).toList();
     }
 
     private void noteOrphans() {
@@ -150,7 +155,7 @@ final class Reconciler {
         }
     }
 
-    // Finds the files of logs that were deleted or moved while this node was down.
+    // Finds the files of partitions that were deleted or moved while this node was down.
     private void sweep(CatalogueState all) throws IOException {
         if (swept.filter(before -> before.getLogsMap().keySet().equals(all.getLogsMap().keySet()))
                         .isPresent()
@@ -164,11 +169,11 @@ final class Reconciler {
         swept = Optional.of(all);
     }
 
-    /// This node's replica of `log`, if it is open.
-    Optional<Replica> open(LogState log) {
-        return Optional.ofNullable(copies.get(log.getId()))
+    /// This node's replica of `partition`, if it is open.
+    Optional<Replica> open(LogState partition) {
+        return Optional.ofNullable(replicas.get(partition.getId()))
                 .flatMap(ReplicaLifecycle::open)
-                .filter(copy -> copy.group().equals(Assignments.group(log)));
+                .filter(replica -> replica.group().equals(Assignments.group(partition)));
     }
 
     /// Whether the node's catalogue has been current at some time since the node's start.
@@ -180,9 +185,9 @@ final class Reconciler {
         NodeReport.Builder report =
                 NodeReport.newBuilder()
                         .setRoomBytes(node.disk().room())
-                        .setFormat(LogFormat.OWN)
+                        .setFormat(ClusterFormat.OWN)
                         .putAllKnownFormats(node.reports().formats())
-                        .setMaxCopies(node.maxCopies())
+                        .setMaxCopies(node.maxReplicas())
                         .setZone(node.zone())
                         .putAllKnownZones(node.reports().zones())
                         .setIsDraining(node.isDraining().get())
@@ -193,30 +198,33 @@ final class Reconciler {
         if (isDetailed) {
             report.setSpareBytes(node.disk().spare());
         }
-        for (LogState log : node.catalogue().state().getLogsMap().values()) {
-            ReplicaLifecycle copy = copies.get(log.getId());
-            if (copy != null) {
+        for (LogState partition : node.catalogue().state().getLogsMap().values()) {
+            ReplicaLifecycle replica = replicas.get(partition.getId());
+            if (replica != null) {
                 report.putCopies(
-                        copy.open().map(Replica::group).orElseGet(() -> Assignments.group(log)),
-                        copy.report(isDetailed));
+                        replica.open()
+                                .map(Replica::group)
+                                .orElseGet(() -> Assignments.group(partition)),
+                        replica.report(isDetailed));
             }
         }
         return report.build();
     }
 
-    /// Transfers the leadership of all logs, and does not take it back. Then gives up replicas, as
-    /// [Reassignments#leave] says.
+    /// Transfers the leadership of all partitions, and does not take it back. Then gives up
+    /// replicas, as [Reassignments#leave] says.
     void handOver(boolean isForGood) {
         isStopping = true;
         List<CompletableFuture<Void>> transfers = new ArrayList<>();
-        for (LogState log : node.catalogue().state().getLogsMap().values()) {
-            open(log).ifPresent(copy -> transfers.add(copy.controller().handOver(log)));
+        for (LogState partition : node.catalogue().state().getLogsMap().values()) {
+            open(partition)
+                    .ifPresent(replica -> transfers.add(replica.controller().handOver(partition)));
         }
         try {
             Deadline.after(HAND_OVER)
                     .await(CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new)));
         } catch (CommitLogException failure) {
-            logger.warn("not all logs have another leader yet: {}", failure.getMessage());
+            logger.warn("not all partitions have another leader yet: {}", failure.getMessage());
         }
         if (isCurrent) {
             reassignments.leave(isForGood);
@@ -230,7 +238,7 @@ final class Reconciler {
             isClosed = true;
         }
         Deadline deadline = Deadline.after(CLOSE);
-        List<Thread> closing = copies.values().stream().flatMap(ReplicaLifecycle::close).toList();
+        List<Thread> closing = replicas.values().stream().flatMap(ReplicaLifecycle::close).toList();
         try {
             for (Thread thread : closing) {
                 var _ = thread.join(Duration.ofNanos(deadline.remainingNanos()));

@@ -57,9 +57,9 @@ final class Replica implements AutoCloseable {
         PLAIN,
         ENVELOPES;
 
-        /// The group on which a replica of `log` serves such calls to other nodes.
-        String group(LogState log) {
-            return Assignments.group(log) + (this == PLAIN ? "-values" : "-envelopes");
+        /// The group on which a replica of `partition` serves such calls to other nodes.
+        String group(LogState partition) {
+            return Assignments.group(partition) + (this == PLAIN ? "-values" : "-envelopes");
         }
     }
 
@@ -97,7 +97,8 @@ final class Replica implements AutoCloseable {
                     parts.add(node.network().group(Assignments.group(state)), PeerNetwork::close);
             ReplicaState replicated = new ReplicaState(state, node.admission());
             replicated.configure(node.policy(state));
-            parts.add(replicated, ReplicaState::wake); // waiting fetches then find the log closed
+            parts.add(
+                    replicated, ReplicaState::wake); // waiting fetches then find the replica closed
             ReplicatedLog log =
                     parts.add(
                             ReplicatedLog.join(
@@ -185,7 +186,7 @@ final class Replica implements AutoCloseable {
     }
 
     /// Applies the settings of `now`, which it [#matches]. A leader also trims what has expired,
-    /// and proposes the entry that a replica of a quiet log needs to free its disk. For the
+    /// and proposes the entry that a replica of a quiet partition needs to free its disk. For the
     /// reconciler's thread.
     void configure(LogState now) {
         if (now.getRevision() != configured.getRevision()) {
@@ -214,10 +215,10 @@ final class Replica implements AutoCloseable {
                 raft.leadership()
                         .leader()
                         .flatMap(leader -> node.reports().format(leader.name()))
-                        .orElse(LogFormat.OWN);
+                        .orElse(ClusterFormat.OWN);
         state.cleaning()
                 .awaitTrims(
-                        leadersFormat >= LogFormat.RETENTION_TRIMS
+                        leadersFormat >= ClusterFormat.RETENTION_TRIMS
                                 && partition.start().isReplicated());
     }
 

@@ -24,7 +24,7 @@ import proglog.observability.Telemetry;
 /// What the replicas on a node share. Thread-safe.
 ///
 /// @param config of the default log
-/// @param maxCopies how many replicas the node may have
+/// @param maxReplicas how many replicas the node may have
 /// @param zone of the node; empty if it has none
 /// @param isDraining whether a rebalance empties the node
 /// @param disk how much room there is for appends
@@ -32,11 +32,11 @@ import proglog.observability.Telemetry;
 /// @param backups serves the files of a replica to other nodes
 /// @param opening limits how many replicas are created or opened at once
 /// @param kafkaAddress where clients reach the node's Kafka port; empty without one
-/// @param groupPositions the positions of consumer groups in a log
-/// @param wakeUp makes the reconciler look at all logs soon
+/// @param groupPositions the positions of consumer groups in a partition
+/// @param wakeUp makes the reconciler look at all partitions soon
 record ReplicaContext(
         ConsensusConfig config,
-        int maxCopies,
+        int maxReplicas,
         String zone,
         AtomicBoolean isDraining,
         PeerNetwork network,
@@ -69,17 +69,17 @@ record ReplicaContext(
         return editor.catalogue();
     }
 
-    /// Whether `log` may be written in the [LogFormat] `format`.
-    boolean allRead(int format, LogState log) {
+    /// Whether `partition` may be written in the [ClusterFormat] `format`.
+    boolean allRead(int format, LogState partition) {
         return catalogue().state().getFormat() >= format
-                || reports.allRead(format, catalogue().current(log).orElse(log));
+                || reports.allRead(format, catalogue().current(partition).orElse(partition));
     }
 
-    /// The settings of the topic of `log`, as they change. The first partition has them for sure: a
-    /// node of an earlier version adds partitions without settings.
-    Supplier<TopicSettings> settings(LogState log) {
-        String topic = LogNames.topic(log.getName());
-        return () -> new TopicSettings(catalogue().find(topic).orElse(log));
+    /// The settings of the topic of `partition`, as they change. The first partition has them for
+    /// sure: a node of an earlier version adds partitions without settings.
+    Supplier<TopicSettings> settings(LogState partition) {
+        String topic = PartitionNames.topic(partition.getName());
+        return () -> new TopicSettings(catalogue().find(topic).orElse(partition));
     }
 
     Placement placement(CatalogueState all) {
@@ -87,35 +87,36 @@ record ReplicaContext(
                 all,
                 reports.nodes(),
                 node -> reports.of(node).filter(report -> !report.getIsStopping()).isPresent(),
-                node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxCopies),
-                node -> reports.format(node).orElse(LogFormat.OWN),
+                node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxReplicas),
+                node -> reports.format(node).orElse(ClusterFormat.OWN),
                 reports::zone,
                 node -> reports.of(node).filter(NodeReport::getIsDraining).isPresent());
     }
 
-    /// The configuration of this node's `copy` of `log`.
-    ConsensusConfig config(LogState log, CopyState copy) {
+    /// The configuration of this node's `replica` of `partition`.
+    ConsensusConfig config(LogState partition, CopyState replica) {
         List<ClusterNode> founders =
-                log.getFoundersList().stream()
+                partition.getFoundersList().stream()
                         .map(one ->
                                 new ClusterNode(one.getName(), one.getRaftAddr(), one.getRpcAddr()))
                         .toList();
         boolean founds =
-                copy.getPhase() == CopyState.Phase.PHASE_FOUNDER
+                replica.getPhase() == CopyState.Phase.PHASE_FOUNDER
                         && founders.contains(config.self());
-        return config(log).withFounders(founds ? founders : List.of());
+        return config(partition).withFounders(founds ? founders : List.of());
     }
 
     /// The replica's configuration without founders.
-    ConsensusConfig config(LogState log) {
-        return policy(log).applyTo(config(config, log.getId()));
+    ConsensusConfig config(LogState partition) {
+        return policy(partition).applyTo(config(config, partition.getId()));
     }
 
-    CleanupPolicy policy(LogState log) {
-        return CleanupPolicy.of(settings(log).get().log(), config.segmentBytes());
+    CleanupPolicy policy(LogState partition) {
+        return CleanupPolicy.of(settings(partition).get().partition(), config.segmentBytes());
     }
 
-    /// The configuration of the log `id` on the node with the default log `own`, without retention.
+    /// The configuration of the partition `id` on the node with the default log `own`, without
+    /// retention.
     static ConsensusConfig config(ConsensusConfig own, long id) {
         return ConsensusConfig.of(own.self(), ReplicaFiles.of(own.directory(), id).directory())
                 .withElectionTimeout(own.electionTimeout())

@@ -37,12 +37,12 @@ record ReplicaFiles(Path directory) {
         return new ReplicaFiles(root(data).resolve(HexFormat.of().toHexDigits(id)));
     }
 
-    /// The directory of all replicas, which exists once the cluster has had a named log.
+    /// The directory of all replicas, which exists once the cluster has had a partition.
     static Path root(Path data) {
         return data.resolve(LOGS);
     }
 
-    /// The ids of the logs of which `data` has files.
+    /// The ids of the partitions of which `data` has files.
     static List<Long> ids(Path data) throws IOException {
         if (!Files.isDirectory(root(data))) {
             return List.of();
@@ -104,8 +104,8 @@ record ReplicaFiles(Path directory) {
         return !names("log").isEmpty();
     }
 
-    private List<String> names(String folder) {
-        Path path = directory.resolve(folder);
+    private List<String> names(String subdirectory) {
+        Path path = directory.resolve(subdirectory);
         String[] names = path.toFile().list();
         if (names == null && Files.isDirectory(path)) { // not lost, so it must not be replaced
             throw new UncheckedIOException(new IOException(path + " cannot be read"));
@@ -135,7 +135,7 @@ record ReplicaFiles(Path directory) {
         Path note = directory.resolve(DirectoryOwner.DAMAGE_NOTE);
         // An earlier version takes the entries of a later one for corruption.
         return Files.exists(note)
-                && !LogFormat.isTooNew(new String(Files.readAllBytes(note), UTF_8));
+                && !ClusterFormat.isTooNew(new String(Files.readAllBytes(note), UTF_8));
     }
 
     /// Whether the engine has noted that the leader lacks entries that are committed here.

@@ -16,8 +16,8 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 
-/// Makes this node's files of one log match the catalogue: it claims, opens, closes and deletes
-/// those files. Thread-safe.
+/// Makes this node's files of one partition match the catalogue: it claims, opens, closes and
+/// deletes those files. Thread-safe.
 ///
 /// The [Reconciler] only asks what is due. Each step waits for the disk or for other nodes, and
 /// runs on a thread of its own, one at a time.
@@ -42,8 +42,8 @@ final class ReplicaLifecycle {
     /// The last step has failed, and the next one is due at `retry`.
     private record Failed(String problem, Deadline retry) implements State {}
 
-    /// No step is due while the catalogue has `log`.
-    private record Waiting(LogState log) implements State {}
+    /// No step is due while the catalogue has `partition`.
+    private record Waiting(LogState partition) implements State {}
 
     private record Open(Replica replica) implements State {}
 
@@ -75,30 +75,31 @@ final class ReplicaLifecycle {
 
     /// Begins the step that is due, if there is one. For the reconciler's thread.
     ///
-    /// @param seen the log, if the catalogue placed it on this node a moment ago
-    /// @param leaderless how many of the node's logs need a leader
+    /// @param seen the partition, if the catalogue placed it on this node a moment ago
+    /// @param leaderless how many of the node's partitions need a leader
     void look(Optional<LogState> seen, long leaderless) {
         if (isBusy()) {
             return;
         }
         // The last step may have used a later catalogue.
-        Optional<LogState> log =
+        Optional<LogState> partition =
                 seen.flatMap(node.catalogue()::current)
                         .filter(now -> Assignments.on(now, node.name()).isPresent())
                         .or(this::wanted);
-        boolean standsBack = log.filter(this::standsBack).isPresent();
+        boolean standsBack = partition.filter(this::standsBack).isPresent();
         boolean isDue =
                 switch (state) {
                     case Open(Replica replica)
-                            when !standsBack && log.filter(replica::matches).isPresent() -> {
-                        replica.configure(log.get());
-                        replica.controller().look(log.get(), leaderless);
+                            when !standsBack && partition.filter(replica::matches).isPresent() -> {
+                        replica.configure(partition.get());
+                        replica.controller().look(partition.get(), leaderless);
                         yield false;
                     }
                     case Open _ -> true;
                     case Closed _ -> !standsBack;
                     case Failed failed -> !standsBack && failed.retry().hasPassed();
-                    case Waiting waiting -> !standsBack && !log.equals(Optional.of(waiting.log()));
+                    case Waiting waiting ->
+                            !standsBack && !partition.equals(Optional.of(waiting.partition()));
                     case Deleted _, Stopped _ -> false;
                 };
         if (isDue && isBusy.compareAndSet(false, true)) {
@@ -110,17 +111,19 @@ final class ReplicaLifecycle {
 
     // The leader changes no other voter while it waits for this replica to catch up, and gives up
     // only on a node that does not respond. Without a leader, this replica's vote may be needed.
-    private boolean standsBack(LogState log) {
-        return Assignments.on(log, node.name()).filter(Assignments::isWithdrawn).isPresent()
+    private boolean standsBack(LogState partition) {
+        return Assignments.on(partition, node.name()).filter(Assignments::isWithdrawn).isPresent()
                 && node.reports()
-                        .leader(log)
+                        .leader(partition)
                         .filter(one -> !one.name().equals(node.name()))
                         .isPresent();
     }
 
     private Optional<LogState> wanted() {
         return node.catalogue().state().getLogsMap().values().stream()
-                .filter(log -> log.getId() == id && Assignments.on(log, node.name()).isPresent())
+                .filter(partition ->
+                        partition.getId() == id
+                                && Assignments.on(partition, node.name()).isPresent())
                 .findAny();
     }
 
@@ -131,16 +134,19 @@ final class ReplicaLifecycle {
                 wasOpen = true;
                 become(new Closed());
             }
-            Optional<LogState> log = wanted();
-            if (log.isEmpty()) {
+            Optional<LogState> partition = wanted();
+            if (partition.isEmpty()) {
                 discard();
                 become(new Deleted());
             } else if (failure.isPresent()) {
                 throw new IOException(failure.get());
-            } else if (standsBack(log.get())) {
+            } else if (standsBack(partition.get())) {
                 become(new Closed());
             } else {
-                become(advance(log.get(), Assignments.on(log.get(), node.name()).orElseThrow()));
+                become(
+                        advance(
+                                partition.get(),
+                                Assignments.on(partition.get(), node.name()).orElseThrow()));
             }
         } catch (IOException | RuntimeException failure) {
             String reason = String.valueOf(failure.getMessage());
@@ -155,39 +161,39 @@ final class ReplicaLifecycle {
         }
     }
 
-    // The replica of an earlier generation may have records that the recovered log lacks.
+    // The replica of an earlier generation may have records that the recovered partition lacks.
     private void discard() throws IOException {
-        keepIfLastCopy();
-        Optional<LogState> log =
+        keepIfLastReplica();
+        Optional<LogState> partition =
                 node.catalogue().state().getLogsMap().values().stream()
                         .filter(one -> one.getId() == id)
                         .findAny();
-        if (log.isEmpty()) {
+        if (partition.isEmpty()) {
             files.delete();
             files.deleteAside();
-        } else if (files.belongsToOtherThan(Assignments.group(log.get()))) {
+        } else if (files.belongsToOtherThan(Assignments.group(partition.get()))) {
             files.setAside();
             logger.warn(
-                    "log '{}' was recovered without this replica, which is now in {}",
-                    log.get().getName(),
+                    "partition '{}' was recovered without this replica, which is now in {}",
+                    partition.get().getName(),
                     files.aside());
         } else {
             files.delete();
         }
     }
 
-    private State advance(LogState log, CopyState copy) throws IOException {
+    private State advance(LogState partition, CopyState replica) throws IOException {
         boolean isClaimed =
-                files.ticket().equals(Optional.of(copy.getTicket()))
+                files.ticket().equals(Optional.of(replica.getTicket()))
                         && (files.hasLog() || files.isUnopened());
-        if (copy.getPhase() == Phase.PHASE_SEED) {
-            seed(log, copy);
-        } else if (!isClaimed && !copy.getIsLeaving()) {
-            claim(log, copy);
-        } else if (isClaimed && copy.getPhase() != Phase.PHASE_FENCED) {
-            return open(log, copy);
+        if (replica.getPhase() == Phase.PHASE_SEED) {
+            seed(partition, replica);
+        } else if (!isClaimed && !replica.getIsLeaving()) {
+            claim(partition, replica);
+        } else if (isClaimed && replica.getPhase() != Phase.PHASE_FENCED) {
+            return open(partition, replica);
         } else {
-            return new Waiting(log);
+            return new Waiting(partition);
         }
         return new Closed();
     }
@@ -195,23 +201,23 @@ final class ReplicaLifecycle {
     // Only a founder that has never had a ticket is known never to have voted. A ticket whose
     // proposal is in doubt is proposed again, here and in `seed`, because the first proposal may
     // still be committed.
-    private void claim(LogState log, CopyState seen) throws IOException {
+    private void claim(LogState partition, CopyState seen) throws IOException {
         Optional<Long> proposed =
                 files.ticket().filter(own -> own != seen.getTicket() && !files.hasLog());
         long ticket = proposed.isPresent() ? proposed.get() : startAfresh();
         node.editor()
                 .edit(
-                        log,
+                        partition,
                         now ->
                                 Assignments.with(
                                         now,
                                         node.name(),
-                                        copy -> {
-                                            if (copy.getTicket() != 0
-                                                    && copy.getTicket() != ticket) {
-                                                copy.setPhase(Phase.PHASE_FENCED);
+                                        replica -> {
+                                            if (replica.getTicket() != 0
+                                                    && replica.getTicket() != ticket) {
+                                                replica.setPhase(Phase.PHASE_FENCED);
                                             }
-                                            copy.setTicket(ticket);
+                                            replica.setTicket(ticket);
                                         }));
     }
 
@@ -219,7 +225,7 @@ final class ReplicaLifecycle {
     private long startAfresh() throws IOException {
         node.opening().acquireUninterruptibly();
         try {
-            keepIfLastCopy();
+            keepIfLastReplica();
             files.setAside();
             return files.newTicket();
         } finally {
@@ -227,19 +233,19 @@ final class ReplicaLifecycle {
         }
     }
 
-    private void seed(LogState log, CopyState copy) throws IOException {
+    private void seed(LogState partition, CopyState replica) throws IOException {
         if (!files.hasLog()) {
             throw new IOException(
                     ("the replica has no files: stop the node and copy another replica's files"
-                                    + " into logs/%s, or delete the log")
+                                    + " into logs/%s, or delete the topic")
                             .formatted(files.directory().getFileName()));
         }
-        Recovery recovery = History.begin(log, node.config(log, copy));
+        Recovery recovery = History.begin(partition, node.config(partition, replica));
         Optional<Long> proposed = files.ticket();
         long ticket = proposed.isPresent() ? proposed.get() : files.newTicket();
         node.editor()
                 .edit(
-                        log,
+                        partition,
                         now ->
                                 Assignments.with(
                                         History.of(now).with(recovery),
@@ -247,7 +253,7 @@ final class ReplicaLifecycle {
                                         own -> own.setTicket(ticket).setPhase(Phase.PHASE_VOTER)));
     }
 
-    private State open(LogState log, CopyState copy) throws IOException {
+    private State open(LogState partition, CopyState replica) throws IOException {
         node.opening().acquireUninterruptibly();
         try {
             if (files.hasConflictNote()) {
@@ -256,19 +262,19 @@ final class ReplicaLifecycle {
             if (files.hasDamageNote()) {
                 throw new CorruptLogException("the engine has found corruption");
             }
-            if (log.getCopiesCount() > 1) {
-                files.requireVote(node.config(log, copy));
+            if (partition.getCopiesCount() > 1) {
+                files.requireVote(node.config(partition, replica));
             }
             if (!(state instanceof Stopped)) {
-                return opened(Replica.open(node, log, copy));
+                return opened(Replica.open(node, partition, replica));
             }
         } catch (CorruptLogException damage) {
-            repair(log, damage);
+            repair(partition, damage);
         } catch (IOException failure) {
             if (!files.lacksSnapshot()) {
                 throw failure;
             }
-            repair(log, new CorruptLogException("its snapshot is missing", failure));
+            repair(partition, new CorruptLogException("its snapshot is missing", failure));
         } finally {
             node.opening().release();
         }
@@ -287,11 +293,11 @@ final class ReplicaLifecycle {
 
     // A leader without this replica has every acknowledged record. Until there is such a leader,
     // these files may be the only files with some record.
-    private void repair(LogState log, CorruptLogException damage) throws IOException {
-        LogFormat.requireKnown(damage);
-        if (log.getCopiesCount() < Assignments.REPLICATION_FACTOR
+    private void repair(LogState partition, CorruptLogException damage) throws IOException {
+        ClusterFormat.requireKnown(damage);
+        if (partition.getCopiesCount() < Assignments.REPLICATION_FACTOR
                 || node.reports()
-                        .leader(log)
+                        .leader(partition)
                         .filter(leader -> !leader.name().equals(node.name()))
                         .isEmpty()) {
             throw new IOException(
@@ -300,21 +306,22 @@ final class ReplicaLifecycle {
                     damage);
         }
         if (files.hasConflictNote()) {
-            keepIfLastCopy();
+            keepIfLastReplica();
             return;
         }
         files.setAside();
-        DiskMetrics.countDamage(node.telemetry().meter(), log);
+        DiskMetrics.countDamage(node.telemetry().meter(), partition);
         logger.error(
-                "the files of log '{}' are corrupt, and were set aside in {}; check the disk: {}",
-                log.getName(),
+                "the files of partition '{}' are corrupt, and were set aside in {}; check the disk:"
+                    + " {}",
+                partition.getName(),
                 files.aside(),
                 damage.getMessage());
     }
 
-    // After a conflict in the default log, the catalogue may have lost the log itself, or the fact
-    // that this node has a replica of it.
-    private void keepIfLastCopy() throws IOException {
+    // After a conflict in the default log, the catalogue may have lost the partition itself, or the
+    // fact that this node has a replica of it.
+    private void keepIfLastReplica() throws IOException {
         if (files.hasLog()
                 && (files.hasConflictNote()
                         || (!wasOpen && ReplicaFiles.hasDefaultLogConflict(node.data())))) {
@@ -324,8 +331,8 @@ final class ReplicaLifecycle {
                             + " acknowledged records that the cluster has lost: read them with"
                             + " `proglog log dump --records {}`, append again what is missing, and"
                             + " then delete the directory",
-                    wanted().map(log -> "log '%s'".formatted(log.getName()))
-                            .orElse("a log that the catalogue does not place on this node"),
+                    wanted().map(partition -> "partition '%s'".formatted(partition.getName()))
+                            .orElse("a partition that the catalogue does not place on this node"),
                     aside,
                     aside.resolve("log"));
         }
@@ -345,22 +352,24 @@ final class ReplicaLifecycle {
 
     /// What to tell other nodes.
     CopyReport report(boolean isDetailed) {
-        return open().map(copy -> copy.report(isDetailed))
+        return open().map(replica -> replica.report(isDetailed))
                 .orElseGet(() -> CopyReport.newBuilder().setProblem(problem()).build());
     }
 
     private String problem() {
         return switch (state) {
             case Failed failed -> failed.problem();
-            case Waiting(LogState log)
-                    when Assignments.on(log, node.name()).filter(Assignments::votes).isPresent() ->
+            case Waiting(LogState partition)
+                    when Assignments.on(partition, node.name())
+                            .filter(Assignments::votes)
+                            .isPresent() ->
                     "it has lost its files, and is leaving";
             case Waiting _, Closed _, Open _, Deleted _, Stopped _ -> "";
         };
     }
 
-    /// Closes the log, and keeps its files. Returns the threads that do so, and that finish a step:
-    /// until they have ended, the files may change. After that, [#look] does nothing.
+    /// Closes the replica, and keeps its files. Returns the threads that do so, and that finish a
+    /// step: until they have ended, the files may change. After that, [#look] does nothing.
     Stream<Thread> close() {
         Thread closing =
                 Thread.ofPlatform().daemon().name("log-close").start(() -> become(new Stopped()));

@@ -40,9 +40,9 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void appendIf(AppendIfRequest request, StreamObserver<AppendIfResponse> answers) {
-        Calls.answer(
-                answers,
+    public void appendIf(AppendIfRequest request, StreamObserver<AppendIfResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> append(request, LogService.deadline().atMost(CatalogueEditor.PATIENCE)));
     }
 
@@ -58,11 +58,11 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
                 new BatchHeader.ExpectedEnd(request.getEnd(), request.getRequestId());
         Batch batch = envelopes(request);
         do {
-            Optional<AppendIfResponse> answer =
+            Optional<AppendIfResponse> response =
                     tryAppend(batch, condition, deadline)
                             .or(() -> explain(request, condition, deadline));
-            if (answer.isPresent()) {
-                return answer.get();
+            if (response.isPresent()) {
+                return response.get();
             }
         } while (deadline.pause(PAUSE)); // records are in flight, and may or may not be committed
         throw new LogUnavailableException("the leader does not know yet where the log ends");
@@ -95,12 +95,12 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
             return Optional.of(
                     BatchHeader.Codec.read(there).equals(condition)
                             ? appended(request.getEnd() + request.getValuesCount())
-                            : refused(log.offsets()));
+                            : rejected(log.offsets()));
         } catch (OffsetOutOfRangeException outside) {
             return Optional.of(outside.range())
                     .filter(range ->
                             range.next() != request.getEnd() && !range.contains(request.getEnd()))
-                    .map(ReplicaService::refused);
+                    .map(ReplicaService::rejected);
         }
     }
 
@@ -108,15 +108,15 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
         return AppendIfResponse.newBuilder().setIsAppended(true).setEnd(end).build();
     }
 
-    private static AppendIfResponse refused(OffsetRange there) {
+    private static AppendIfResponse rejected(OffsetRange there) {
         return AppendIfResponse.newBuilder().setFirst(there.first()).setEnd(there.next()).build();
     }
 
     @Override
     public void deletePosition(
-            DeletePositionRequest request, StreamObserver<DeletePositionResponse> answers) {
-        Calls.answer(
-                answers,
+            DeletePositionRequest request, StreamObserver<DeletePositionResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     log.positions()
                             .delete(
@@ -128,7 +128,7 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
 
     @Override
     public void trimLog(TrimLogRequest request, StreamObserver<GetOffsetsResponse> responses) {
-        Calls.answer(
+        Calls.respond(
                 responses,
                 () -> {
                     OffsetRange left =

@@ -18,7 +18,7 @@ import proglog.named.v1.NodeReport;
 import proglog.named.v1.NodesGrpc;
 import proglog.v1.GetServersResponse;
 
-/// Finds a log, and the replica that should serve it. Thread-safe.
+/// Finds a partition, and the replica that should serve it. Thread-safe.
 record Routes(ReplicaContext node, Reconciler reconciler) {
 
     /// The group of the node's network on which the nodes serve each other's requests.
@@ -29,14 +29,14 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
     private static final Duration CONFIRMATION = Duration.ofSeconds(4); // half of it is waited for
     private static final Duration GROUPS_ELECTION = Duration.ofSeconds(6);
 
-    /// The logs by name.
+    /// The partitions by name.
     ///
     /// @param isStale whether no majority of the nodes has confirmed them
-    record Known(Map<String, LogState> logs, boolean isStale) {}
+    record Known(Map<String, LogState> partitions, boolean isStale) {}
 
-    /// The current logs; or, if no majority confirms them soon, the latest that this node and the
-    /// nodes around it know. A log needs only a majority of its own replicas, so clients must find
-    /// it without a majority of all nodes.
+    /// The current partitions; or, if no majority confirms them soon, the latest that this node and
+    /// the nodes around it know. A partition needs only a majority of its own replicas, so clients
+    /// must find it without a majority of all nodes.
     Known latest(Deadline deadline) {
         Duration wait =
                 node.editor().cluster().leadership().leader().isPresent()
@@ -60,83 +60,87 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                 && fresh.stream().allMatch(report -> report.getPlacement() <= own);
     }
 
-    /// The logs with every change that was committed before this call.
+    /// The partitions with every change that was committed before this call.
     Known current(Deadline deadline) {
         return new Known(node.editor().current(deadline).getLogsMap(), false);
     }
 
-    /// The log that `call` is for. Only a current catalogue can say that there is none.
-    LogState log(Calls call, Deadline deadline) {
+    /// The partition that `call` is for. Only a current catalogue can say that there is none.
+    LogState partition(Calls call, Deadline deadline) {
         call.requireName();
         return call.find(node.catalogue().state().getLogsMap())
                 .orElseGet(() -> call.require(node.editor().current(deadline).getLogsMap()));
     }
 
     /// The replica on this node, if it has caught up and stays.
-    Optional<Replica> here(LogState log) {
-        return Assignments.on(log, node.name())
+    Optional<Replica> here(LogState partition) {
+        return Assignments.on(partition, node.name())
                 .filter(Assignments::votes)
-                .flatMap(_ -> reconciler.open(log))
+                .flatMap(_ -> reconciler.open(partition))
                 .filter(replica -> !replica.mayLackTombstones());
     }
 
     /// The node that leads, unless it is down.
-    Optional<LogLeader> leader(LogState log) {
+    Optional<PartitionLeader> leader(LogState partition) {
         return reconciler
-                .open(log)
+                .open(partition)
                 .map(replica -> replica.log().consensus().leadership())
-                .flatMap(now -> now.leader().map(one -> new LogLeader(one.name(), now.term())))
+                .flatMap(
+                        now -> now.leader().map(one -> new PartitionLeader(one.name(), now.term())))
                 .filter(one ->
                         one.name().equals(node.name())
-                                || node.reports().open(log, one.name()).isPresent())
-                .or(() -> node.reports().leader(log));
+                                || node.reports().open(partition, one.name()).isPresent())
+                .or(() -> node.reports().leader(partition));
     }
 
-    /// Where clients should send their calls for `log`. A node that sees no majority of the
+    /// Where clients should send their calls for `partition`. A node that sees no majority of the
     /// replicas may be partitioned away, and so names no leader.
-    GetServersResponse places(LogState log) {
-        List<ClusterNode> servers = servers(log);
-        long voters = log.getCopiesList().stream().filter(Assignments::votes).count();
-        Optional<LogLeader> leader = leader(log).filter(_ -> servers.size() * 2L > voters);
+    GetServersResponse places(LogState partition) {
+        List<ClusterNode> servers = servers(partition);
+        long voters = partition.getCopiesList().stream().filter(Assignments::votes).count();
+        Optional<PartitionLeader> leader =
+                leader(partition).filter(_ -> servers.size() * 2L > voters);
         GetServersResponse.Builder places = GetServersResponse.newBuilder();
         for (ClusterNode server : servers) {
             places.addServersBuilder()
                     .setId(server.name())
                     .setRpcAddr(server.rpcAddress())
-                    .setIsLeader(leader.map(LogLeader::name).equals(Optional.of(server.name())));
+                    .setIsLeader(
+                            leader.map(PartitionLeader::name).equals(Optional.of(server.name())));
         }
-        // A log that is recovered may continue in an earlier term.
+        // A partition that is recovered may continue in an earlier term.
         leader.ifPresent(one ->
-                places.setLeaderEpoch(log.getGeneration() * TERMS_OF_A_GENERATION + one.term()));
+                places.setLeaderEpoch(
+                        partition.getGeneration() * TERMS_OF_A_GENERATION + one.term()));
         return places.build();
     }
 
     /// The nodes whose replicas can serve requests, the leader first.
-    List<ClusterNode> servers(LogState log) {
+    List<ClusterNode> servers(LogState partition) {
         Stream<String> voters =
-                log.getCopiesList().stream()
+                partition.getCopiesList().stream()
                         .filter(Assignments::votes)
                         .map(CopyState::getNode)
-                        .filter(name -> node.reports().open(log, name).isPresent());
-        return Stream.concat(leader(log).map(LogLeader::name).stream(), voters)
+                        .filter(name -> node.reports().open(partition, name).isPresent());
+        return Stream.concat(leader(partition).map(PartitionLeader::name).stream(), voters)
                 .distinct()
                 .flatMap(name -> node.reports().node(name).stream())
                 .toList();
     }
 
-    /// The positions that consumer groups have committed in `log`. It outlasts an election in their
-    /// log.
-    Map<String, Long> groupPositions(LogState log) {
+    /// The positions that consumer groups have committed in `partition`. It outlasts an election in
+    /// their partition.
+    Map<String, Long> groupPositions(LogState partition) {
         Deadline deadline = LogService.deadline().atMost(GROUPS_ELECTION);
         while (true) {
-            Optional<LogState> groups = node.catalogue().find(LogNames.GROUPS);
+            Optional<LogState> groups = node.catalogue().find(PartitionNames.GROUPS);
             if (groups.isEmpty()) {
                 return Map.of();
             }
             try {
                 return NodesGrpc.newBlockingStub(to(groups.get(), NODES_GROUP))
                         .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
-                        .listGroupPositions(log)
+                        .listGroupPositions(partition)
                         .getPositionsMap();
             } catch (StatusRuntimeException failure) {
                 if (!deadline.pause(PAUSE)) {
@@ -148,17 +152,17 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
         }
     }
 
-    /// A channel to `group` on the leader of `log`, or on any node with a replica.
-    Channel to(LogState log, String group) {
-        if (servers(log).isEmpty()) { // the reports may be older than the log
+    /// A channel to `group` on the leader of `partition`, or on any node with a replica.
+    Channel to(LogState partition, String group) {
+        if (servers(partition).isEmpty()) { // the reports may be older than the partition
             var _ = node.reports().askAll();
         }
         ClusterNode server =
-                servers(log).stream()
+                servers(partition).stream()
                         .findFirst()
                         .orElseThrow(() ->
                                 new LogUnavailableException(
-                                        "no replica of '%s' is up".formatted(log.getName())));
+                                        "no replica of '%s' is up".formatted(partition.getName())));
         return node.network().group(group).channel(server.raftAddress());
     }
 }

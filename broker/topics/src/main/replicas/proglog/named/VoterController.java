@@ -62,59 +62,62 @@ final class VoterController {
         return isOrphaned;
     }
 
-    /// Begins the step that is due for `log`, if there is one.
+    /// Begins the step that is due for `partition`, if there is one.
     ///
-    /// @param leaderless how many of the node's logs need a leader
-    void look(LogState log, long leaderless) {
+    /// @param leaderless how many of the node's partitions need a leader
+    void look(LogState partition, long leaderless) {
         Leadership now = raft.leadership();
         isOrphaned =
                 !now.isSelf()
-                        && now.leader().filter(leader -> mayLead(log, leader, now.term())).isEmpty()
-                        && !isLedByAnother(log, now.term());
-        if (!now.isSelf() || !reports.replicas(log).isPreferredLeaderSettled()) {
+                        && now.leader()
+                                .filter(leader -> mayLead(partition, leader, now.term()))
+                                .isEmpty()
+                        && !isLedByAnother(partition, now.term());
+        if (!now.isSelf() || !reports.replicas(partition).isPreferredLeaderSettled()) {
             steady = Deadline.after(STEADY);
         }
         catchUp.look(
                 () -> !isOrphaned && now.leader().isPresent() && raft.hasVote(node.config().self()),
-                reports.leadersEnd(log, now.term()));
+                reports.leadersEnd(partition, now.term()));
         long term = JRaftGroups.term(raft); // above that of the last leader during an election
         turns.see(term, System.nanoTime());
-        if (isItsTurn(log, term, leaderless)) {
-            begin(log, () -> JRaftGroups.standForElection(raft, term));
+        if (isItsTurn(partition, term, leaderless)) {
+            begin(partition, () -> JRaftGroups.standForElection(raft, term));
         } else if (now.isSelf() && pause.hasPassed() && !isBusy.get()) {
-            if (voterChange(log).isPresent()) {
-                begin(log, () -> changeVoters(log));
+            if (voterChange(partition).isPresent()) {
+                begin(partition, () -> changeVoters(partition));
             } else if (steady.hasPassed()) {
                 steady = Deadline.after(STEADY);
-                successors(log).stream()
-                        .filter(log.getCopies(0).getNode()::equals)
+                successors(partition).stream()
+                        .filter(partition.getCopies(0).getNode()::equals)
                         .findAny()
-                        .ifPresent(best -> begin(log, () -> await(raft.transferLeadership(best))));
+                        .ifPresent(best ->
+                                begin(partition, () -> await(raft.transferLeadership(best))));
             }
         }
     }
 
     // A report of an earlier term is older than the election.
-    private boolean mayLead(LogState log, ClusterNode leader, long term) {
-        return reports.open(log, leader.name())
-                .filter(copy -> copy.getLeads() || copy.getTerm() < term)
+    private boolean mayLead(LogState partition, ClusterNode leader, long term) {
+        return reports.open(partition, leader.name())
+                .filter(replica -> replica.getLeads() || replica.getTerm() < term)
                 .isPresent();
     }
 
     // A newly opened replica learns of the leader from a report, before the leader contacts it.
-    private boolean isLedByAnother(LogState log, long term) {
-        return reports.leader(log)
+    private boolean isLedByAnother(LogState partition, long term) {
+        return reports.leader(partition)
                 .filter(leader -> !leader.name().equals(node.name()) && leader.term() >= term)
                 .isPresent();
     }
 
-    private boolean isItsTurn(LogState log, long term, long leaderless) {
+    private boolean isItsTurn(LogState partition, long term, long leaderless) {
         if (!isOrphaned) {
             turns.disagree();
             return false;
         }
         List<String> voters =
-                log.getCopiesList().stream()
+                partition.getCopiesList().stream()
                         .filter(Assignments::votes)
                         .map(CopyState::getNode)
                         .toList();
@@ -122,7 +125,7 @@ final class VoterController {
                 voters.stream()
                         .filter(name ->
                                 name.equals(node.name())
-                                        || reports.open(log, name)
+                                        || reports.open(partition, name)
                                                 .filter(CopyReport::getIsOrphaned)
                                                 .isPresent())
                         .toList();
@@ -130,8 +133,8 @@ final class VoterController {
             turns.disagree();
             return false;
         }
-        // In a new log, a replica that is still being opened keeps its turn. If another replica
-        // took that turn, the log would change its leader again a few seconds later.
+        // In a new partition, a replica that is still being opened keeps its turn. If another
+        // replica took that turn, the partition would change its leader again a few seconds later.
         List<String> inLine =
                 voters.stream()
                         .filter(name ->
@@ -139,7 +142,7 @@ final class VoterController {
                                         || (term == 0 && reports.of(name).isPresent()))
                         .toList();
         return turns.takeTurn(
-                reports.replicas(log).longestFirst(inLine).indexOf(node.name()),
+                reports.replicas(partition).longestFirst(inLine).indexOf(node.name()),
                 leaderless,
                 System.nanoTime());
     }
@@ -149,32 +152,33 @@ final class VoterController {
         var _ = node.editor().current(Deadline.never());
         node.catalogue()
                 .current(seen)
-                .filter(log -> log.getGeneration() == seen.getGeneration())
-                .ifPresent(log -> voterChange(log).ifPresent(step -> take(step, log)));
+                .filter(partition -> partition.getGeneration() == seen.getGeneration())
+                .ifPresent(partition ->
+                        voterChange(partition).ifPresent(step -> take(step, partition)));
     }
 
-    private Optional<VoterStep> voterChange(LogState log) {
+    private Optional<VoterStep> voterChange(LogState partition) {
         return VoterStep.next(
-                reports.replicas(log),
+                reports.replicas(partition),
                 raft.nodes(),
                 reports::node,
-                name -> reports.isFit(log, name));
+                name -> reports.isFit(partition, name));
     }
 
-    private void take(VoterStep step, LogState log) {
+    private void take(VoterStep step, LogState partition) {
         switch (step) {
-            case VoterStep.Admit(var replica, var place) -> admit(log, replica, place);
-            case VoterStep.Add(var replica, var place) -> add(log, replica, place);
-            case VoterStep.Remove(var name) -> remove(log, name);
+            case VoterStep.Admit(var replica, var place) -> admit(partition, replica, place);
+            case VoterStep.Add(var replica, var place) -> add(partition, replica, place);
+            case VoterStep.Remove(var name) -> remove(partition, name);
         }
     }
 
     // As in chapter 8's Rejoin, a deposed leader may not know of a voter, and removing a non-voter
     // fails while another change is pending. Raft identifies voters by address, so a lost node
     // whose address the replica has taken over must be removed, too.
-    private void admit(LogState log, CopyState copy, ClusterNode place) {
+    private void admit(LogState partition, CopyState replica, ClusterNode place) {
         await(raft.barrier());
-        await(raft.removeVoter(copy.getNode()));
+        await(raft.removeVoter(replica.getNode()));
         Optional<ClusterNode> other =
                 raft.nodes().stream()
                         .filter(voter ->
@@ -185,19 +189,20 @@ final class VoterController {
             await(raft.removeVoter(other.get().name())); // and the next step looks again
             return;
         }
-        node.editor().edit(log, now -> Assignments.advanced(now, copy, Phase.PHASE_JOINING));
+        node.editor()
+                .edit(partition, now -> Assignments.advanced(now, replica, Phase.PHASE_JOINING));
     }
 
-    private void add(LogState log, CopyState copy, ClusterNode place) {
+    private void add(LogState partition, CopyState replica, ClusterNode place) {
         await(raft.addVoter(place));
-        node.editor().edit(log, now -> Assignments.advanced(now, copy, Phase.PHASE_VOTER));
-        logger.info("{} is now a voter of log '{}'", place.name(), log.getName());
+        node.editor().edit(partition, now -> Assignments.advanced(now, replica, Phase.PHASE_VOTER));
+        logger.info("{} is now a voter of partition '{}'", place.name(), partition.getName());
     }
 
-    private void remove(LogState log, String leaving) {
+    private void remove(LogState partition, String leaving) {
         if (leaving.equals(node.name())) {
             String successor =
-                    successors(log).stream()
+                    successors(partition).stream()
                             .findFirst()
                             .orElseThrow(() ->
                                     new IllegalStateException("no replica can become the leader"));
@@ -205,17 +210,17 @@ final class VoterController {
             return;
         }
         await(raft.removeVoter(leaving));
-        node.editor().edit(log, now -> Assignments.without(now, leaving));
-        logger.info("{} no longer has a replica of log '{}'", leaving, log.getName());
+        node.editor().edit(partition, now -> Assignments.without(now, leaving));
+        logger.info("{} no longer has a replica of partition '{}'", leaving, partition.getName());
     }
 
     // Appends wait during a transfer, so a successor must be able to take over at once.
-    private List<String> successors(LogState log) {
+    private List<String> successors(LogState partition) {
         List<String> others =
-                log.getCopiesList().stream()
-                        .filter(copy -> Assignments.votes(copy) && !copy.getIsLeaving())
+                partition.getCopiesList().stream()
+                        .filter(replica -> Assignments.votes(replica) && !replica.getIsLeaving())
                         .map(CopyState::getNode)
-                        .filter(name -> !name.equals(node.name()) && reports.isFit(log, name))
+                        .filter(name -> !name.equals(node.name()) && reports.isFit(partition, name))
                         .toList();
         return others.stream()
                 .filter(name -> raft.stats().lag().getOrDefault(name, Long.MAX_VALUE) <= MAX_LAG)
@@ -223,8 +228,8 @@ final class VoterController {
     }
 
     /// Transfers leadership, if this replica is the leader and another replica can take over.
-    CompletableFuture<Void> handOver(LogState log) {
-        return (raft.leadership().isSelf() ? successors(log) : List.<String>of())
+    CompletableFuture<Void> handOver(LogState partition) {
+        return (raft.leadership().isSelf() ? successors(partition) : List.<String>of())
                 .stream()
                         .findFirst()
                         .map(raft::transferLeadership)
@@ -235,20 +240,20 @@ final class VoterController {
         Deadline.after(CHANGE).await(change);
     }
 
-    private void begin(LogState log, Runnable step) {
+    private void begin(LogState partition, Runnable step) {
         if (isBusy.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("log-controller").start(() -> run(log, step));
+            Thread.ofPlatform().daemon().name("log-controller").start(() -> run(partition, step));
         }
     }
 
-    private void run(LogState log, Runnable step) {
+    private void run(LogState partition, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException failure) {
             pause = Deadline.after(AFTER_FAILURE);
             logger.info(
-                    "log '{}' is not changed yet, retrying: {}",
-                    log.getName(),
+                    "partition '{}' is not changed yet, retrying: {}",
+                    partition.getName(),
                     failure.getMessage());
         } finally {
             isBusy.set(false);

@@ -9,7 +9,7 @@ import proglog.consensus.ClusterNode;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 
-/// One step that brings the voters of a log's Raft group closer to the catalogue. Immutable.
+/// One step that brings the voters of a partition's Raft group closer to the catalogue. Immutable.
 sealed interface VoterStep {
 
     /// Removes any former voter of the fenced `replica`, so that its node may open it.
@@ -31,7 +31,7 @@ sealed interface VoterStep {
             List<ClusterNode> voters,
             Function<String, Optional<ClusterNode>> nodes,
             Predicate<String> isFit) {
-        List<CopyState> all = replicas.log().getCopiesList();
+        List<CopyState> all = replicas.partition().getCopiesList();
         List<CopyState> staying = all.stream().filter(one -> !one.getIsLeaving()).toList();
         Optional<CopyState> withdrawn = all.stream().filter(Assignments::isWithdrawn).findAny();
         if (withdrawn.isPresent()) {
@@ -67,9 +67,10 @@ sealed interface VoterStep {
 
     // A replica that is down is removed first.
     private static Optional<VoterStep> removal(ReplicaSet replicas) {
-        return replicas.log().getCopiesList().stream()
+        return replicas.partition().getCopiesList().stream()
                 .filter(CopyState::getIsLeaving)
-                .filter(copy -> !copy.getAwaitsSync() || !replicas.reliesOn(copy.getNode()))
+                .filter(replica ->
+                        !replica.getAwaitsSync() || !replicas.reliesOn(replica.getNode()))
                 .map(CopyState::getNode)
                 .filter(replicas::hasMajorityAfterRemoving)
                 .min(Comparator.comparing(name -> replicas.report(name).getIsOpen()))

@@ -60,36 +60,36 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void createLog(CreateLogRequest request, StreamObserver<LogInfo> answers) {
-        Calls.answer(
-                answers,
+    public void createLog(CreateLogRequest request, StreamObserver<LogInfo> responses) {
+        Calls.respond(
+                responses,
                 () -> create(request, LogService.deadline().atMost(CatalogueEditor.PATIENCE)));
     }
 
     private LogInfo create(CreateLogRequest request, Deadline deadline) {
         call.requireName();
-        if (call.name().equals(LogNames.GROUPS)) {
+        if (call.name().equals(PartitionNames.GROUPS)) {
             throw new IllegalArgumentException(
                     "'%s' is internal, and the first consumer group creates it; choose another name"
                             .formatted(call.name()));
         }
-        int partition = LogNames.partition(call.name());
-        long end = partition + Math.max(1, Integer.toUnsignedLong(request.getPartitions()));
-        if (end > LogNames.MAX_PARTITIONS) {
+        int index = PartitionNames.index(call.name());
+        long end = index + Math.max(1, Integer.toUnsignedLong(request.getPartitions()));
+        if (end > PartitionNames.MAX_PARTITIONS) {
             throw new IllegalArgumentException(
-                    "a log has at most %s partitions: ask for fewer"
-                            .formatted(LogNames.MAX_PARTITIONS));
+                    "a topic has at most %s partitions: ask for fewer"
+                            .formatted(PartitionNames.MAX_PARTITIONS));
         }
-        if (partition > 0 && request.getSettingsCount() > 0) {
+        if (index > 0 && request.getSettingsCount() > 0) {
             throw new IllegalArgumentException(
                     "'%s' is a partition, and inherits the settings of its topic: leave the settings out"
                             .formatted(call.name()));
         }
-        List<LogState> log =
+        List<LogState> partition =
                 changes.create(
                         new TopicCreation(
-                                LogNames.topic(call.name()),
-                                partition,
+                                PartitionNames.topic(call.name()),
+                                index,
                                 (int) end,
                                 request.getRequestId() == 0
                                         ? TopicCreation.newRequestId()
@@ -98,11 +98,11 @@ final class Administration extends LogsGrpc.LogsImplBase {
                                         request.getRetention(), request.getSettingsMap()),
                                 false),
                         deadline);
-        if (!changes.awaitLeaders(log, deadline)) {
+        if (!changes.awaitLeaders(partition, deadline)) {
             throw new OutcomeUnknownException(
-                    "the log '%s' is created, but has no leader yet".formatted(call.name()));
+                    "the topic '%s' is created, but has no leader yet".formatted(call.name()));
         }
-        return described(log.getFirst());
+        return described(partition.getFirst());
     }
 
     private LogState called() {
@@ -110,8 +110,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void configureLog(ConfigureLogRequest request, StreamObserver<LogInfo> answers) {
-        Calls.answer(answers, () -> described(configure(request)));
+    public void configureLog(ConfigureLogRequest request, StreamObserver<LogInfo> responses) {
+        Calls.respond(responses, () -> described(configure(request)));
     }
 
     private LogState configure(ConfigureLogRequest request) {
@@ -133,52 +133,53 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void moveLog(MoveLogRequest request, StreamObserver<LogInfo> answers) {
-        Calls.answer(
-                answers,
+    public void moveLog(MoveLogRequest request, StreamObserver<LogInfo> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     var _ = node.reports().askAll(); // the target may have joined a moment ago
-                    return change((all, log) ->
-                            node.placement(all).moved(log, request.getFrom(), request.getTo()));
+                    return change((all, partition) ->
+                            node.placement(all)
+                                    .moved(partition, request.getFrom(), request.getTo()));
                 });
     }
 
     @Override
-    public void recoverLog(RecoverLogRequest request, StreamObserver<LogInfo> answers) {
-        Calls.answer(
-                answers,
+    public void recoverLog(RecoverLogRequest request, StreamObserver<LogInfo> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     var _ = node.reports().askAll();
-                    return change((_, log) -> recovered(log));
+                    return change((_, partition) -> recovered(partition));
                 });
     }
 
-    private LogState recovered(LogState log) {
-        if (log.getCopiesCount() == 1
-                && log.getGeneration() > 0
-                && log.getCopies(0).getPhase()
+    private LogState recovered(LogState partition) {
+        if (partition.getCopiesCount() == 1
+                && partition.getGeneration() > 0
+                && partition.getCopies(0).getPhase()
                         != CopyState.Phase.PHASE_FENCED) { // the call is retried
-            return log;
+            return partition;
         }
         List<String> left =
-                log.getCopiesList().stream()
+                partition.getCopiesList().stream()
                         .filter(Assignments::votes)
                         .map(CopyState::getNode)
-                        .filter(name -> node.reports().open(log, name).isPresent())
+                        .filter(name -> node.reports().open(partition, name).isPresent())
                         .toList();
         if (left.size() != 1) {
             throw Rejection.failedPrecondition(
-                    ("%s replicas of '%s' are up; only a log with one replica and no leader can"
-                                    + " be recovered")
-                            .formatted(left.size(), log.getName()));
+                    ("%s replicas of '%s' are up; only a partition with one replica and no leader"
+                         + " can be recovered")
+                            .formatted(left.size(), partition.getName()));
         }
-        if (routes.leader(log).isPresent()) {
+        if (routes.leader(partition).isPresent()) {
             throw Rejection.failedPrecondition(
                     ("'%s' still has a leader, so it cannot be recovered; if its other replicas"
                                     + " have just failed, try again in a few seconds")
-                            .formatted(log.getName()));
+                            .formatted(partition.getName()));
         }
-        return Catalogue.seeded(log, left.getFirst());
+        return Catalogue.seeded(partition, left.getFirst());
     }
 
     private LogInfo change(BiFunction<CatalogueState, LogState, LogState> change) {
@@ -194,10 +195,10 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void deleteLog(DeleteLogRequest request, StreamObserver<DeleteLogResponse> answers) {
+    public void deleteLog(DeleteLogRequest request, StreamObserver<DeleteLogResponse> responses) {
         GroupsGuard.checkDelete(call.name(), request);
-        Calls.answer(
-                answers,
+        Calls.respond(
+                responses,
                 () -> {
                     changes.delete(called(), LogService.deadline());
                     return DeleteLogResponse.getDefaultInstance();
@@ -205,15 +206,15 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void describeLog(DescribeLogRequest request, StreamObserver<LogInfo> answers) {
-        Calls.answer(
-                answers,
+    public void describeLog(DescribeLogRequest request, StreamObserver<LogInfo> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     Routes.Known known = known(!request.getRefusesStale());
-                    if (known.isStale() && call.find(known.logs()).isEmpty()) {
-                        return described(called()); // only a current catalogue can deny a log
+                    if (known.isStale() && call.find(known.partitions()).isEmpty()) {
+                        return described(called()); // only a current catalogue can deny a partition
                     }
-                    return described(call.require(known.logs())).toBuilder()
+                    return described(call.require(known.partitions())).toBuilder()
                             .setIsStale(known.isStale())
                             .build();
                 });
@@ -224,26 +225,27 @@ final class Administration extends LogsGrpc.LogsImplBase {
         return acceptsStale ? routes.latest(deadline) : routes.current(deadline);
     }
 
-    private LogInfo described(LogState log) {
-        return Descriptions.ask(node.reports()).of(log);
+    private LogInfo described(LogState partition) {
+        return Descriptions.ask(node.reports()).of(partition);
     }
 
     @Override
-    public void listLogs(ListLogsRequest request, StreamObserver<ListLogsResponse> answers) {
-        Calls.answer(
-                answers,
+    public void listLogs(ListLogsRequest request, StreamObserver<ListLogsResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     Routes.Known known = known(request.getAcceptsStale());
-                    Map<String, LogState> all = known.logs();
+                    Map<String, LogState> all = known.partitions();
                     Subject caller = Subject.current().orElse(PLAINTEXT);
                     List<LogInfo> shown =
                             Descriptions.ask(node.reports()).of(all.values()).stream()
-                                    .filter(log ->
-                                            CallerRights.SEEING.stream()
+                                    .filter(partition ->
+                                            CallerPermissions.SEEING.stream()
                                                     .anyMatch(action ->
                                                             rules.permits(
                                                                     caller,
-                                                                    LogNames.object(log.getName()),
+                                                                    PartitionNames.object(
+                                                                            partition.getName()),
                                                                     action)))
                                     .toList();
                     return ListLogsResponse.newBuilder()
@@ -255,14 +257,17 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void getServers(GetServersRequest request, StreamObserver<GetServersResponse> answers) {
-        Calls.answer(answers, () -> routes.places(routes.log(call, LogService.deadline())));
+    public void getServers(
+            GetServersRequest request, StreamObserver<GetServersResponse> responses) {
+        Calls.respond(
+                responses, () -> routes.places(routes.partition(call, LogService.deadline())));
     }
 
     @Override
-    public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> answers) {
-        Calls.answer(
-                answers,
+    public void listGroups(
+            ListGroupsRequest request, StreamObserver<ListGroupsResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     Subject caller = Subject.current().orElse(PLAINTEXT);
                     return new GroupListing(
@@ -273,14 +278,15 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     @Override
-    public void resetGroup(ResetGroupRequest request, StreamObserver<ResetGroupResponse> answers) {
-        Calls.answer(answers, () -> groups().reset(request, this::called));
+    public void resetGroup(
+            ResetGroupRequest request, StreamObserver<ResetGroupResponse> responses) {
+        Calls.respond(responses, () -> groups().reset(request, this::called));
     }
 
     @Override
     public void deleteGroup(
-            DeleteGroupRequest request, StreamObserver<DeleteGroupResponse> answers) {
-        Calls.answer(answers, () -> groups().delete(request));
+            DeleteGroupRequest request, StreamObserver<DeleteGroupResponse> responses) {
+        Calls.respond(responses, () -> groups().delete(request));
     }
 
     private GroupChanges groups() {
@@ -290,9 +296,9 @@ final class Administration extends LogsGrpc.LogsImplBase {
     // Applies to the default log.
     @Override
     public void deletePosition(
-            DeletePositionRequest request, StreamObserver<DeletePositionResponse> answers) {
-        Calls.answer(
-                answers,
+            DeletePositionRequest request, StreamObserver<DeletePositionResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     changes.requireAllUpgraded();
                     defaultLog.change(

@@ -41,14 +41,14 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     }
 
     @Override
-    public void rebalance(RebalanceRequest request, StreamObserver<RebalanceResponse> answers) {
-        Calls.answer(answers, () -> rebalance(request, LogService.deadline()));
+    public void rebalance(RebalanceRequest request, StreamObserver<RebalanceResponse> responses) {
+        Calls.respond(responses, () -> rebalance(request, LogService.deadline()));
     }
 
     private RebalanceResponse rebalance(RebalanceRequest request, Deadline deadline) {
         CatalogueState all = node.editor().current(deadline);
         Subject caller = Subject.current().orElse(Administration.PLAINTEXT);
-        requirePermission(all, new CallerRights(rules, caller));
+        requirePermission(all, new CallerPermissions(rules, caller));
         Descriptions reports = Descriptions.ask(node.reports());
         Placement placement = node.placement(all);
         Set<String> without = without(request, placement, reports);
@@ -63,19 +63,19 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
             CatalogueState after = store(all, List.of(rebalance.begun(move.get())), deadline);
             move.filter(one -> hasBegun(one, after)).ifPresent(response::setBegun);
         } else {
-            List<LogState> logs = rebalance.withPlannedLeaders();
-            var _ = store(all, logs, deadline);
+            List<LogState> partitions = rebalance.withPlannedLeaders();
+            var _ = store(all, partitions, deadline);
             // The end of this call must not cancel those requests.
-            Context.ROOT.run(() -> logs.forEach(admin::electPreferredLeader));
+            Context.ROOT.run(() -> partitions.forEach(admin::electPreferredLeader));
         }
         return response.build();
     }
 
     /// The port has checked the permission on `logs/*`.
-    static void requirePermission(CatalogueState all, CallerRights rights) {
-        if (all.containsLogs(LogNames.GROUPS)) {
-            rights.require(
-                    LogNames.object(LogNames.GROUPS),
+    static void requirePermission(CatalogueState all, CallerPermissions permissions) {
+        if (all.containsLogs(PartitionNames.GROUPS)) {
+            permissions.require(
+                    PartitionNames.object(PartitionNames.GROUPS),
                     Action.MANAGE,
                     BalancerGrpc.getRebalanceMethod().getFullMethodName());
         }
@@ -84,12 +84,12 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     // Two rebalances that empty different nodes would otherwise undo each other's moves.
     private static Set<String> without(
             RebalanceRequest request, Placement placement, Descriptions reports) {
-        Set<String> nodes = reports.answers().keySet();
+        Set<String> nodes = reports.responses().keySet();
         Set<String> without = new HashSet<>(request.getWithoutList());
         for (String name : request.getWithoutList()) {
             if (request.getStep() == Step.STEP_PLAN
                     && !nodes.contains(name)
-                    && placement.copies(name) == 0) {
+                    && placement.replicasOn(name) == 0) {
                 throw new IllegalArgumentException(
                         "the cluster has no node '%s', and no replica on it; the nodes are %s"
                                 .formatted(LogText.of(name), String.join(", ", nodes)));
@@ -116,29 +116,33 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         }
     }
 
-    // Stores `logs`, unless the catalogue has changed since it was `seen`. The next step then plans
-    // again.
-    private CatalogueState store(CatalogueState seen, List<LogState> logs, Deadline deadline) {
+    // Stores `partitions`, unless the catalogue has changed since it was `seen`. The next step then
+    // plans again.
+    private CatalogueState store(
+            CatalogueState seen, List<LogState> partitions, Deadline deadline) {
         return node.editor()
                 .editTopic(
                         "replicas",
                         now ->
                                 now.getPlacement() == seen.getPlacement()
-                                        ? withUnchanged(now, logs)
+                                        ? withUnchanged(now, partitions)
                                         : now,
                         deadline);
     }
 
-    private static CatalogueState withUnchanged(CatalogueState now, List<LogState> logs) {
+    private static CatalogueState withUnchanged(CatalogueState now, List<LogState> partitions) {
         CatalogueState.Builder after = now.toBuilder();
-        logs.stream()
-                .filter(log -> Catalogue.revision(now, log.getName()) == log.getRevision())
-                .forEach(log -> after.putLogs(log.getName(), log));
+        partitions.stream()
+                .filter(partition ->
+                        Catalogue.revision(now, partition.getName()) == partition.getRevision())
+                .forEach(partition -> after.putLogs(partition.getName(), partition));
         return after.build();
     }
 
     private static boolean hasBegun(Move move, CatalogueState after) {
-        LogState log = after.getLogsOrDefault(move.getLog(), LogState.getDefaultInstance());
-        return Assignments.on(log, move.getTo()).filter(copy -> !copy.getIsLeaving()).isPresent();
+        LogState partition = after.getLogsOrDefault(move.getLog(), LogState.getDefaultInstance());
+        return Assignments.on(partition, move.getTo())
+                .filter(replica -> !replica.getIsLeaving())
+                .isPresent();
     }
 }

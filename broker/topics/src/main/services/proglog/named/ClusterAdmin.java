@@ -36,23 +36,24 @@ public final class ClusterAdmin {
         return node.data().toAbsolutePath().normalize();
     }
 
-    /// The size and the offsets of this node's replica of `log`, if that replica is open.
-    public Optional<CopyReport> replica(LogState log) {
-        return routes.reconciler().open(log).map(replica -> replica.report(true));
+    /// The size and the offsets of this node's replica of `partition`, if that replica is open.
+    public Optional<CopyReport> replica(LogState partition) {
+        return routes.reconciler().open(partition).map(replica -> replica.report(true));
     }
 
-    /// This node's replica of `log` if it leads. Waits briefly for one that has just been elected.
-    public Optional<Partition> awaitLed(LogState log) {
+    /// This node's replica of `partition` if it leads. Waits briefly for one that has just been
+    /// elected.
+    public Optional<Partition> awaitLed(LogState partition) {
         return routes.reconciler()
-                .open(log)
+                .open(partition)
                 .map(Replica::partition)
                 .filter(Partition::awaitLeadership);
     }
 
-    /// The end offset that the leader of `log` has reported last; 0 without a leader.
-    public long leaderEnd(LogState log) {
-        return routes.leader(log)
-                .flatMap(leader -> node.reports().open(log, leader.name()))
+    /// The end offset that the leader of `partition` has reported last; 0 without a leader.
+    public long leaderEnd(LogState partition) {
+        return routes.leader(partition)
+                .flatMap(leader -> node.reports().open(partition, leader.name()))
                 .map(CopyReport::getNext)
                 .orElse(0L);
     }
@@ -102,22 +103,23 @@ public final class ClusterAdmin {
         return quorum.putLastIndexes(node.name(), stats.lastIndex()).build();
     }
 
-    /// Asks the leader of `log` to hand over to the log's first replica, and does not wait. If the
-    /// request fails, the leader still does that by itself some seconds later.
-    public void electPreferredLeader(LogState log) {
-        routes.leader(log)
+    /// Asks the leader of `partition` to hand over to the partition's first replica, and does not
+    /// wait. If the request fails, the leader still does that by itself some seconds later.
+    public void electPreferredLeader(LogState partition) {
+        routes.leader(partition)
                 .flatMap(leader -> node.reports().node(leader.name()))
                 .ifPresent(leader -> {
                     var _ =
                             NodesGrpc.newFutureStub(channel(leader))
                                     .withDeadlineAfter(CALL)
-                                    .electPreferredLeader(log);
+                                    .electPreferredLeader(partition);
                 });
     }
 
-    void handToPreferred(LogState log) {
-        LogState onlyPreferred = log.toBuilder().clearCopies().addCopies(log.getCopies(0)).build();
-        routes.here(log)
+    void handToPreferred(LogState partition) {
+        LogState onlyPreferred =
+                partition.toBuilder().clearCopies().addCopies(partition.getCopies(0)).build();
+        routes.here(partition)
                 .ifPresent(replica ->
                         Deadline.after(CALL).await(replica.controller().handOver(onlyPreferred)));
     }

@@ -25,7 +25,7 @@ import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.PositionChange;
 
 /// The service `cluster.v1.Cluster` of the default log. A follower forwards a change of a position
-/// to the leader, as it does in a named log: the client may have no route to the leader.
+/// to the leader, as it does in a partition: the client may have no route to the leader.
 /// Thread-safe.
 final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
 
@@ -70,9 +70,9 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void savePosition(
-            SavePositionRequest request, StreamObserver<SavePositionResponse> answers) {
-        Calls.answer(
-                answers,
+            SavePositionRequest request, StreamObserver<SavePositionResponse> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     if (own.isStale(request)) {
                         return SavePositionResponse.newBuilder().setIsStale(true).build();
@@ -89,19 +89,19 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void watchServers(
-            WatchServersRequest request, StreamObserver<WatchServersResponse> answers) {
-        own.watchServers(request, answers);
+            WatchServersRequest request, StreamObserver<WatchServersResponse> responses) {
+        own.watchServers(request, responses);
     }
 
     @Override
     public void getPosition(
-            GetPositionRequest request, StreamObserver<GetPositionResponse> answers) {
-        own.getPosition(request, answers);
+            GetPositionRequest request, StreamObserver<GetPositionResponse> responses) {
+        own.getPosition(request, responses);
     }
 
     @Override
     public void listPositions(
-            ListPositionsRequest request, StreamObserver<ListPositionsResponse> answers) {
-        own.listPositions(request, answers);
+            ListPositionsRequest request, StreamObserver<ListPositionsResponse> responses) {
+        own.listPositions(request, responses);
     }
 }

@@ -23,7 +23,7 @@ import proglog.security.Subject;
 /// The permissions are those of Kafka's port.
 record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
 
-    ResetGroupResponse reset(ResetGroupRequest request, Supplier<LogState> log) {
+    ResetGroupResponse reset(ResetGroupRequest request, Supplier<LogState> partition) {
         require(GroupListing.object(request.getGroup()), Action.CONSUME, "ResetGroup");
         if (request.getOffset() < 0) {
             throw new IllegalArgumentException("an offset must be below 2^63");
@@ -31,13 +31,13 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
         GroupReset reset =
                 GroupReset.newBuilder()
                         .setGroup(request.getGroup())
-                        .setLog(log.get())
+                        .setLog(partition.get())
                         .setOffset(request.getOffset())
                         .build();
         LogState groups =
                 routes.node()
                         .catalogue()
-                        .find(LogNames.GROUPS)
+                        .find(PartitionNames.GROUPS)
                         .orElseThrow(() ->
                                 Rejection.failedPrecondition("the cluster has no consumer groups"));
         send(groups, coordinator -> coordinator.resetGroup(reset));
@@ -46,18 +46,18 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
 
     DeleteGroupResponse delete(DeleteGroupRequest request) {
         require(GroupListing.object(request.getGroup()), Action.MANAGE, "DeleteGroup");
-        Map<String, LogState> logs = routes.current(LogService.deadline()).logs();
+        Map<String, LogState> partitions = routes.current(LogService.deadline()).partitions();
         GroupDeletion.Builder deletion = GroupDeletion.newBuilder().setGroup(request.getGroup());
         for (String name : request.getLogsList()) {
-            LogNames.require(name);
-            require(LogNames.object(name), Action.CONSUME, "DeleteGroup");
-            LogState log = logs.get(name);
-            if (log == null) {
+            PartitionNames.require(name);
+            require(PartitionNames.object(name), Action.CONSUME, "DeleteGroup");
+            LogState partition = partitions.get(name);
+            if (partition == null) {
                 throw Calls.unknown(name);
             }
-            deletion.putTopics(log.getId(), LogNames.topic(name));
+            deletion.putTopics(partition.getId(), PartitionNames.topic(name));
         }
-        LogState groups = logs.get(LogNames.GROUPS);
+        LogState groups = partitions.get(PartitionNames.GROUPS);
         if (groups == null) {
             throw Status.NOT_FOUND
                     .withDescription("the cluster has no consumer groups")
@@ -68,7 +68,7 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
     }
 
     private void require(String object, Action action, String method) {
-        new CallerRights(rules, caller).require(object, action, "logs.v1.Logs/" + method);
+        new CallerPermissions(rules, caller).require(object, action, "logs.v1.Logs/" + method);
     }
 
     private void send(LogState groups, Function<NodesGrpc.NodesBlockingStub, Proposed> call) {

@@ -30,13 +30,14 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
     /// Skips pages of hidden groups, so that a response never has to name a hidden group.
     ListGroupsResponse page(ListGroupsRequest request, Deadline deadline) {
         requireVisible(request.getName());
-        Map<String, LogState> logs = routes.latest(deadline).logs();
-        LogState store = logs.get(LogNames.GROUPS);
+        Map<String, LogState> partitions = routes.latest(deadline).partitions();
+        LogState store = partitions.get(PartitionNames.GROUPS);
         if (store == null) {
             return ListGroupsResponse.getDefaultInstance();
         }
         GroupDescriptions descriptions =
-                new GroupDescriptions(logs.values().stream().filter(this::seesLog).toList());
+                new GroupDescriptions(
+                        partitions.values().stream().filter(this::seesPartition).toList());
         var query = GroupQuery.newBuilder().setName(request.getName()).setAfter(request.getAfter());
         var response = ListGroupsResponse.newBuilder().setHasMore(true);
         while (response.getHasMore() && response.getGroupsCount() == 0) {
@@ -77,9 +78,10 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
                 || permits.test(Authorizer.GROUPS + name, Action.MANAGE);
     }
 
-    private boolean seesLog(LogState log) {
-        return CallerRights.SEEING.stream()
-                .anyMatch(action -> permits.test(LogNames.object(log.getName()), action));
+    private boolean seesPartition(LogState partition) {
+        return CallerPermissions.SEEING.stream()
+                .anyMatch(
+                        action -> permits.test(PartitionNames.object(partition.getName()), action));
     }
 
     private GroupPage read(LogState store, GroupQuery query, Deadline deadline) {

@@ -25,17 +25,17 @@ import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.v1.LogGrpc;
 
-/// The service `logs.v1.Logs`. A call about records or positions goes to a replica of its log, on
-/// this node or on another; the others go to the [Administration]. Thread-safe.
+/// The service `logs.v1.Logs`. A call about records or positions goes to a replica of its
+/// partition, on this node or on another; the others go to the [Administration]. Thread-safe.
 ///
-/// @param administration of the log that a call names
+/// @param administration of the partition that a call names
 record LogsService(Routes routes, Function<Calls, Administration> administration)
         implements BindableService {
 
     private static final List<Action> PRODUCE = List.of(Action.PRODUCE);
     private static final List<Action> CONSUME = List.of(Action.CONSUME);
     private static final List<Action> MANAGE = List.of(Action.MANAGE);
-    private static final List<Action> ANY = CallerRights.SEEING;
+    private static final List<Action> ANY = CallerPermissions.SEEING;
 
     /// @param service where a replica has the method; empty if it is about the catalogue
     /// @param actions of which a caller needs one
@@ -54,17 +54,17 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
                     ofCatalogue("ResetGroup", CONSUME),
                     ofCatalogue("DeleteGroup", ANY),
                     ofCatalogue("ListGroups", ANY),
-                    ofCopy("Produce", LogGrpc.SERVICE_NAME, PRODUCE),
-                    ofCopy("ProduceStream", LogGrpc.SERVICE_NAME, PRODUCE),
-                    ofCopy("Consume", LogGrpc.SERVICE_NAME, CONSUME),
-                    ofCopy("ConsumeStream", LogGrpc.SERVICE_NAME, CONSUME),
-                    ofCopy("GetOffsets", LogGrpc.SERVICE_NAME, CONSUME),
-                    ofCopy("TrimLog", LogsGrpc.SERVICE_NAME, MANAGE),
-                    ofCopy("AppendIf", LogsGrpc.SERVICE_NAME, PRODUCE),
-                    ofCopy("SavePosition", ClusterGrpc.SERVICE_NAME, CONSUME),
-                    ofCopy("GetPosition", ClusterGrpc.SERVICE_NAME, CONSUME),
-                    ofCopy("ListPositions", ClusterGrpc.SERVICE_NAME, CONSUME),
-                    ofCopy("DeletePosition", LogsGrpc.SERVICE_NAME, CONSUME));
+                    ofReplica("Produce", LogGrpc.SERVICE_NAME, PRODUCE),
+                    ofReplica("ProduceStream", LogGrpc.SERVICE_NAME, PRODUCE),
+                    ofReplica("Consume", LogGrpc.SERVICE_NAME, CONSUME),
+                    ofReplica("ConsumeStream", LogGrpc.SERVICE_NAME, CONSUME),
+                    ofReplica("GetOffsets", LogGrpc.SERVICE_NAME, CONSUME),
+                    ofReplica("TrimLog", LogsGrpc.SERVICE_NAME, MANAGE),
+                    ofReplica("AppendIf", LogsGrpc.SERVICE_NAME, PRODUCE),
+                    ofReplica("SavePosition", ClusterGrpc.SERVICE_NAME, CONSUME),
+                    ofReplica("GetPosition", ClusterGrpc.SERVICE_NAME, CONSUME),
+                    ofReplica("ListPositions", ClusterGrpc.SERVICE_NAME, CONSUME),
+                    ofReplica("DeletePosition", LogsGrpc.SERVICE_NAME, CONSUME));
 
     // A follower rejects the last three, and would forward the batches of a stream one at a time.
     private static final Set<String> FOR_THE_LEADER =
@@ -83,7 +83,7 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
         return Map.entry(name, new Method(Optional.empty(), actions));
     }
 
-    private static Map.Entry<String, Method> ofCopy(
+    private static Map.Entry<String, Method> ofReplica(
             String name, String service, List<Action> actions) {
         return Map.entry(name, new Method(Optional.of(service), actions));
     }
@@ -105,7 +105,7 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
         }
         String name =
                 method.startsWith(LogsGrpc.SERVICE_NAME + "/") ? Calls.of(headers).name() : "";
-        return name.isEmpty() ? Authorizer.EVERYTHING : LogNames.object(name);
+        return name.isEmpty() ? Authorizer.EVERYTHING : PartitionNames.object(name);
     }
 
     @Override
@@ -145,20 +145,20 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
                     administration.apply(call).bindService().getMethod(method.getFullMethodName());
             return (ServerCallHandler<Q, A>) Objects.requireNonNull(found).getServerCallHandler();
         }
-        LogState log = routes.log(call, LogService.deadline());
+        LogState partition = routes.partition(call, LogService.deadline());
         String there = service.get() + "/" + name;
         boolean isElsewhere =
                 FOR_THE_LEADER.contains(name)
-                        && routes.leader(log)
+                        && routes.leader(partition)
                                 .filter(leader -> !leader.name().equals(routes.node().name()))
                                 .isPresent();
-        Optional<Replica> here = routes.here(log).filter(_ -> !isElsewhere);
+        Optional<Replica> here = routes.here(partition).filter(_ -> !isElsewhere);
         if (here.isPresent()) {
             return (ServerCallHandler<Q, A>)
                     here.get().method(there, call.values()).getServerCallHandler();
         }
         var passed =
-                routes.to(log, call.values().group(log))
+                routes.to(partition, call.values().group(partition))
                         .newCall(
                                 method.toBuilder().setFullMethodName(there).build(),
                                 CallOptions.DEFAULT);

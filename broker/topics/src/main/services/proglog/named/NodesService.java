@@ -21,7 +21,7 @@ import proglog.named.v1.QuorumRequest;
 import proglog.named.v1.ReadCatalogueRequest;
 import proglog.named.v1.ReportRequest;
 
-/// Serves the other nodes' requests about named logs. Thread-safe.
+/// Serves the other nodes' requests about partitions. Thread-safe.
 final class NodesService extends NodesGrpc.NodesImplBase {
 
     private final Routes routes;
@@ -33,9 +33,9 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     }
 
     @Override
-    public void changePosition(PositionChange change, StreamObserver<Proposed> answers) {
-        Calls.answer(
-                answers,
+    public void changePosition(PositionChange change, StreamObserver<Proposed> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     defaultLog.changeHere(change, LogService.deadline());
                     return Proposed.getDefaultInstance();
@@ -43,22 +43,22 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     }
 
     @Override
-    public void listGroupPositions(LogState log, StreamObserver<GroupPositions> answers) {
-        Calls.answer(
-                answers,
+    public void listGroupPositions(LogState partition, StreamObserver<GroupPositions> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     GroupStore groups = groups();
                     LogService.deadline().await(groups.consensus().barrier());
                     return GroupPositions.newBuilder()
-                            .putAllPositions(groups.positions(log))
+                            .putAllPositions(groups.positions(partition))
                             .build();
                 });
     }
 
     @Override
-    public void resetGroup(GroupReset reset, StreamObserver<Proposed> answers) {
-        Calls.answer(
-                answers,
+    public void resetGroup(GroupReset reset, StreamObserver<Proposed> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     groups().reset(reset, LogService.deadline().atMost(CatalogueEditor.PATIENCE));
                     return Proposed.getDefaultInstance();
@@ -66,9 +66,9 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     }
 
     @Override
-    public void deleteGroup(GroupDeletion deletion, StreamObserver<Proposed> answers) {
-        Calls.answer(
-                answers,
+    public void deleteGroup(GroupDeletion deletion, StreamObserver<Proposed> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     groups().delete(deletion, LogService.deadline());
                     return Proposed.getDefaultInstance();
@@ -76,9 +76,9 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     }
 
     @Override
-    public void readGroups(GroupQuery query, StreamObserver<GroupPage> answers) {
-        Calls.answer(
-                answers,
+    public void readGroups(GroupQuery query, StreamObserver<GroupPage> responses) {
+        Calls.respond(
+                responses,
                 () -> {
                     GroupStore groups = groups();
                     LogService.deadline().await(groups.consensus().barrier());
@@ -89,29 +89,29 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     private GroupStore groups() {
         return routes.node()
                 .catalogue()
-                .find(LogNames.GROUPS)
+                .find(PartitionNames.GROUPS)
                 .flatMap(routes::here)
                 .orElseThrow(() -> new LogUnavailableException("the consumer groups have moved"))
                 .groups();
     }
 
     @Override
-    public void report(ReportRequest request, StreamObserver<NodeReport> answers) {
-        Calls.answer(answers, () -> routes.reconciler().report(request.getIsDetailed()));
+    public void report(ReportRequest request, StreamObserver<NodeReport> responses) {
+        Calls.respond(responses, () -> routes.reconciler().report(request.getIsDetailed()));
     }
 
     @Override
-    public void drain(DrainRequest request, StreamObserver<Proposed> answers) {
+    public void drain(DrainRequest request, StreamObserver<Proposed> responses) {
         routes.node().isDraining().set(request.getIsDraining());
-        Calls.answer(answers, Proposed::getDefaultInstance);
+        Calls.respond(responses, Proposed::getDefaultInstance);
     }
 
     @Override
     public void readCatalogue(
-            ReadCatalogueRequest request, StreamObserver<CatalogueState> answers) {
+            ReadCatalogueRequest request, StreamObserver<CatalogueState> responses) {
         CatalogueEditor editor = routes.node().editor();
-        Calls.answer(
-                answers,
+        Calls.respond(
+                responses,
                 () ->
                         request.getIsCurrent()
                                 ? editor.afterBarrier(LogService.deadline())
@@ -119,11 +119,11 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     }
 
     @Override
-    public void propose(Change change, StreamObserver<Proposed> answers) {
-        Calls.answer(
-                answers,
+    public void propose(Change change, StreamObserver<Proposed> responses) {
+        Calls.respond(
+                responses,
                 () -> {
-                    if (!Catalogue.isAboutLogs(change) || change.hasReseed()) {
+                    if (!Catalogue.isAboutPartitions(change) || change.hasReseed()) {
                         throw new IllegalArgumentException("this node does not know such a change");
                     }
                     routes.node().editor().propose(change, LogService.deadline());
@@ -132,16 +132,16 @@ final class NodesService extends NodesGrpc.NodesImplBase {
     }
 
     @Override
-    public void describeQuorum(QuorumRequest request, StreamObserver<Quorum> answers) {
-        Calls.answer(answers, new ClusterAdmin(routes)::ledQuorum);
+    public void describeQuorum(QuorumRequest request, StreamObserver<Quorum> responses) {
+        Calls.respond(responses, new ClusterAdmin(routes)::ledQuorum);
     }
 
     @Override
-    public void electPreferredLeader(LogState log, StreamObserver<Proposed> answers) {
-        Calls.answer(
-                answers,
+    public void electPreferredLeader(LogState partition, StreamObserver<Proposed> responses) {
+        Calls.respond(
+                responses,
                 () -> {
-                    new ClusterAdmin(routes).handToPreferred(log);
+                    new ClusterAdmin(routes).handToPreferred(partition);
                     return Proposed.getDefaultInstance();
                 });
     }

@@ -14,7 +14,7 @@ final class ProxiedCall<Q, A> extends ServerCall.Listener<Q> {
     private final ServerCall<Q, A> client;
     private final ClientCall<Q, A> node;
     private final AtomicBoolean owesRequest = new AtomicBoolean(true);
-    private final AtomicBoolean owesAnswer = new AtomicBoolean();
+    private final AtomicBoolean owesResponse = new AtomicBoolean();
 
     private ProxiedCall(ServerCall<Q, A> client, ClientCall<Q, A> node) {
         this.client = client;
@@ -24,7 +24,7 @@ final class ProxiedCall<Q, A> extends ServerCall.Listener<Q> {
     static <Q, A> ServerCall.Listener<Q> start(ServerCall<Q, A> client, ClientCall<Q, A> node) {
         ProxiedCall<Q, A> passed = new ProxiedCall<>(client, node);
         client.sendHeaders(new Metadata());
-        node.start(passed.new Answers(), new Metadata());
+        node.start(passed.new Responses(), new Metadata());
         node.request(1);
         passed.askClient();
         return passed;
@@ -40,7 +40,7 @@ final class ProxiedCall<Q, A> extends ServerCall.Listener<Q> {
 
     private void askNode() {
         boolean sendsOne = client.getMethodDescriptor().getType().serverSendsOneMessage();
-        if ((sendsOne || client.isReady()) && owesAnswer.compareAndSet(true, false)) {
+        if ((sendsOne || client.isReady()) && owesResponse.compareAndSet(true, false)) {
             node.request(1);
         }
     }
@@ -67,12 +67,12 @@ final class ProxiedCall<Q, A> extends ServerCall.Listener<Q> {
         askNode();
     }
 
-    private final class Answers extends ClientCall.Listener<A> {
+    private final class Responses extends ClientCall.Listener<A> {
 
         @Override
-        public void onMessage(A answer) {
-            client.sendMessage(answer);
-            owesAnswer.set(true);
+        public void onMessage(A response) {
+            client.sendMessage(response);
+            owesResponse.set(true);
             askNode();
         }
 

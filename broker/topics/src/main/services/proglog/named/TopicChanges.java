@@ -34,8 +34,7 @@ record TopicChanges(Routes routes) {
     /// Makes the creation, and returns the partitions that it asks for.
     List<LogState> create(TopicCreation asked, Deadline deadline) {
         if (!arePossible()) {
-            throw Rejection.failedPrecondition(
-                    "only a cluster with the engine jraft has named logs");
+            throw Rejection.failedPrecondition("only a cluster with the engine jraft has topics");
         }
         boolean existed = routes.node().editor().current(deadline).containsLogs(asked.topic());
         requireAllUpgraded();
@@ -47,12 +46,15 @@ record TopicChanges(Routes routes) {
         return all.subList(asked.from(), asked.to());
     }
 
-    /// Whether all `logs` have a leader that accepts appends before `deadline`. A follower knows
-    /// the leader before that, so the leader must say so itself.
-    boolean awaitLeaders(List<LogState> logs, Deadline deadline) {
+    /// Whether all `partitions` have a leader that accepts appends before `deadline`. A follower
+    /// knows the leader before that, so the leader must say so itself.
+    boolean awaitLeaders(List<LogState> partitions, Deadline deadline) {
         NodeStatuses reports = routes.node().reports();
         return deadline.poll(
-                POLL_PERIOD, () -> logs.stream().allMatch(log -> reports.leader(log).isPresent()));
+                POLL_PERIOD,
+                () ->
+                        partitions.stream()
+                                .allMatch(partition -> reports.leader(partition).isPresent()));
     }
 
     /// A node of an earlier version would misread a command, or stop at it.
@@ -63,20 +65,20 @@ record TopicChanges(Routes routes) {
         routes.node()
                 .reports()
                 .askAll()
-                .forEach((name, answer) -> {
-                    if (answer.status().getCode() == Status.Code.UNIMPLEMENTED) {
+                .forEach((name, response) -> {
+                    if (response.status().getCode() == Status.Code.UNIMPLEMENTED) {
                         throw Rejection.failedPrecondition(
                                 "%s is of an earlier version, or still starting: upgrade all nodes first"
                                         .formatted(name));
                     }
-                    if (answer.isLate()) { // which the client retries
+                    if (response.isLate()) { // which the client retries
                         throw new LogUnavailableException(
-                                "%s has not said yet whether it is upgraded: until the cluster has had a named log, all nodes must be up for this"
+                                "%s has not said yet whether it is upgraded: until the cluster has had a topic, all nodes must be up for this"
                                         .formatted(name));
                     }
-                    if (answer.report().isEmpty()) {
+                    if (response.report().isEmpty()) {
                         throw Rejection.failedPrecondition(
-                                "%s does not say whether it is upgraded: until the cluster has had a named log, all nodes must be up for this"
+                                "%s does not say whether it is upgraded: until the cluster has had a topic, all nodes must be up for this"
                                         .formatted(name));
                     }
                 });
@@ -87,7 +89,7 @@ record TopicChanges(Routes routes) {
         TopicSettings settings =
                 new TopicSettings(usual())
                         .changed(chosen -> chosen.putAll(asked.settings()), usual());
-        List<LogState> there = LogNames.partitions(asked.topic(), all.getLogsMap());
+        List<LogState> there = PartitionNames.partitions(asked.topic(), all.getLogsMap());
         boolean adopts = asked.mayAdopt(there) && areEmpty(there, deadline);
         if (adopts || there.isEmpty()) {
             requireFormat(settings.format(), all, there);
@@ -96,21 +98,21 @@ record TopicChanges(Routes routes) {
     }
 
     // Only a leader knows of every acknowledged record.
-    private boolean areEmpty(List<LogState> logs, Deadline deadline) {
-        var _ = awaitLeaders(logs, deadline.atMost(ELECTION));
-        List<LogInfo> now = Descriptions.ask(routes.node().reports()).of(logs);
-        if (now.stream().anyMatch(log -> log.getNext() > 0)) {
+    private boolean areEmpty(List<LogState> partitions, Deadline deadline) {
+        var _ = awaitLeaders(partitions, deadline.atMost(ELECTION));
+        List<LogInfo> now = Descriptions.ask(routes.node().reports()).of(partitions);
+        if (now.stream().anyMatch(partition -> partition.getNext() > 0)) {
             return false;
         }
-        if (now.stream().anyMatch(log -> log.getLeader().isEmpty())) {
+        if (now.stream().anyMatch(partition -> partition.getLeader().isEmpty())) {
             throw new LogUnavailableException(
                     "'%s' was created on first use, and has no leader that could tell whether it is empty"
-                            .formatted(logs.getFirst().getName()));
+                            .formatted(partitions.getFirst().getName()));
         }
         return true;
     }
 
-    private void requireFormat(int format, CatalogueState all, List<LogState> logs) {
+    private void requireFormat(int format, CatalogueState all, List<LogState> partitions) {
         NodeStatuses reports = routes.node().reports();
         if (format == 0) {
             return;
@@ -120,10 +122,10 @@ record TopicChanges(Routes routes) {
         }
         Stream.concat(
                         reports.nodes().stream().map(ClusterNode::name),
-                        logs.stream()
-                                .flatMap(log -> log.getCopiesList().stream())
+                        partitions.stream()
+                                .flatMap(partition -> partition.getCopiesList().stream())
                                 .map(CopyState::getNode))
-                .forEach(node -> LogFormat.require(format, node, reports.format(node), all));
+                .forEach(node -> ClusterFormat.require(format, node, reports.format(node), all));
     }
 
     // So that an append after a change usually meets the new settings, whichever node gets it.
@@ -138,7 +140,7 @@ record TopicChanges(Routes routes) {
                                                 .allMatch(report -> report.getPlacement() >= own));
     }
 
-    /// A log with the retention of this node's settings.
+    /// A partition with the retention of this node's settings.
     LogState usual() {
         ConsensusConfig usual = routes.node().config();
         return LogState.newBuilder()
@@ -163,19 +165,20 @@ record TopicChanges(Routes routes) {
     /// The catalogue after [#configure].
     CatalogueState configured(
             CatalogueState all, LogState first, Consumer<Map<String, String>> change) {
-        List<LogState> logs = partitions(first, all);
-        if (logs.isEmpty()) {
+        List<LogState> partitions = partitions(first, all);
+        if (partitions.isEmpty()) {
             throw Calls.unknown(first.getName());
         }
-        TopicSettings before = new TopicSettings(logs.getFirst());
+        TopicSettings before = new TopicSettings(partitions.getFirst());
         TopicSettings settings = before.changed(change, usual());
         if (settings.format() > before.format()) {
-            requireFormat(settings.format(), all, logs);
+            requireFormat(settings.format(), all, partitions);
         }
         CatalogueState.Builder after = all.toBuilder();
-        logs.forEach(log ->
+        partitions.forEach(partition ->
                 after.putLogs(
-                        log.getName(), settings.copyTo(log.toBuilder()).clearIsImplicit().build()));
+                        partition.getName(),
+                        settings.copyTo(partition.toBuilder()).clearIsImplicit().build()));
         return after.build();
     }
 
@@ -188,7 +191,8 @@ record TopicChanges(Routes routes) {
                         first.getName(),
                         all -> {
                             CatalogueState.Builder after = all.toBuilder();
-                            partitions(first, all).forEach(log -> after.removeLogs(log.getName()));
+                            partitions(first, all)
+                                    .forEach(partition -> after.removeLogs(partition.getName()));
                             return after.build();
                         },
                         deadline);
@@ -198,42 +202,43 @@ record TopicChanges(Routes routes) {
         deleted.forEach(this::warnOfSurvivors);
     }
 
-    private boolean isServed(LogState log) {
-        return log.getCopiesList().stream()
-                .anyMatch(copy -> routes.node().reports().open(log, copy.getNode()).isPresent());
+    private boolean isServed(LogState partition) {
+        return partition.getCopiesList().stream()
+                .anyMatch(replica ->
+                        routes.node().reports().open(partition, replica.getNode()).isPresent());
     }
 
-    private void warnOfSurvivors(LogState log) {
+    private void warnOfSurvivors(LogState partition) {
         List<String> absent =
-                log.getCopiesList().stream()
+                partition.getCopiesList().stream()
                         .map(CopyState::getNode)
                         .filter(name -> routes.node().reports().of(name).isEmpty())
                         .toList();
-        if (2 * absent.size() > log.getCopiesCount()) {
+        if (2 * absent.size() > partition.getCopiesCount()) {
             logger.warn(
-                    "log '{}' is deleted, but most of its replicas are on {}, which do not"
+                    "partition '{}' is deleted, but most of its replicas are on {}, which do not"
                             + " respond. If those nodes are only partitioned away, they"
                             + " acknowledge appends until they learn of the deletion: stop these"
-                            + " nodes or the log's producers",
-                    log.getName(),
+                            + " nodes or the topic's producers",
+                    partition.getName(),
                     absent);
         }
     }
 
     private static List<LogState> partitions(LogState first, CatalogueState all) {
-        String topic = LogNames.topic(first.getName());
+        String topic = PartitionNames.topic(first.getName());
         if (!topic.equals(first.getName())) {
             throw new IllegalArgumentException(
                     "'%s' is a partition: it is configured and deleted with '%s'"
                             .formatted(first.getName(), topic));
         }
-        List<LogState> now = LogNames.partitions(topic, all.getLogsMap());
+        List<LogState> now = PartitionNames.partitions(topic, all.getLogsMap());
         return !now.isEmpty() && now.getFirst().getId() == first.getId() ? now : List.of();
     }
 
     private List<LogState> edit(
             String topic, UnaryOperator<CatalogueState> wanted, Deadline deadline) {
-        return LogNames.partitions(
+        return PartitionNames.partitions(
                 topic, routes.node().editor().editTopic(topic, wanted, deadline).getLogsMap());
     }
 }

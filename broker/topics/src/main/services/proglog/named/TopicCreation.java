@@ -53,7 +53,7 @@ record TopicCreation(
             TopicSettings checked,
             boolean adopts,
             Function<CatalogueState, Placement> placement) {
-        List<LogState> there = LogNames.partitions(topic, all.getLogsMap());
+        List<LogState> there = PartitionNames.partitions(topic, all.getLogsMap());
         if (there.size() >= to && there.get(from).getRequestId() == requestId) {
             return all;
         }
@@ -63,22 +63,22 @@ record TopicCreation(
         }
         TopicSettings model = from == 0 ? checked : new TopicSettings(there.getFirst());
         CatalogueState.Builder after = all.toBuilder();
-        for (LogState log : there) {
-            LogState.Builder kept = model.copyTo(log.toBuilder()).clearIsImplicit();
+        for (LogState partition : there) {
+            LogState.Builder kept = model.copyTo(partition.toBuilder()).clearIsImplicit();
             if (adopts) {
                 kept.setRequestId(requestId);
             }
-            if (log.getIsImplicit() && there.size() < to) {
+            if (partition.getIsImplicit() && there.size() < to) {
                 kept.setGrownMillis(System.currentTimeMillis());
             }
-            after.putLogs(log.getName(), kept.build());
+            after.putLogs(partition.getName(), kept.build());
         }
         long origin =
                 all.getPlacement() == 0 ? RANDOM.nextInt(1, Integer.MAX_VALUE) : all.getOrigin();
         for (int added = 0, asked = to - there.size(); added < asked; added++) {
-            LogState log = model.copyTo(newLog(there.size() + added, origin)).build();
-            LogState founded = placement.apply(after.build()).founded(log, added, asked);
-            after.putLogs(log.getName(), founded);
+            LogState partition = model.copyTo(newPartition(there.size() + added, origin)).build();
+            LogState founded = placement.apply(after.build()).founded(partition, added, asked);
+            after.putLogs(partition.getName(), founded);
         }
         return after.build();
     }
@@ -87,18 +87,20 @@ record TopicCreation(
         if (partitions > from) {
             throw Status.ALREADY_EXISTS
                     .withDescription(
-                            "there is a log '%s' already; choose another name, or delete it first"
-                                    .formatted(LogNames.of(topic, from)))
+                            "there is a %s '%s' already; choose another name, or delete it first"
+                                    .formatted(
+                                            from == 0 ? "topic" : "partition",
+                                            PartitionNames.of(topic, from)))
                     .asRuntimeException();
         }
         if (partitions < from) {
-            throw Calls.unknown(LogNames.of(topic, partitions));
+            throw Calls.unknown(PartitionNames.of(topic, partitions));
         }
     }
 
-    private LogState.Builder newLog(int partition, long origin) {
+    private LogState.Builder newPartition(int partition, long origin) {
         return LogState.newBuilder()
-                .setName(LogNames.of(topic, partition))
+                .setName(PartitionNames.of(topic, partition))
                 .setId(origin << Integer.SIZE | Integer.toUnsignedLong(RANDOM.nextInt()))
                 .setRequestId(requestId)
                 .setCreatedMillis(System.currentTimeMillis())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import proglog.named.BalancePlan.Log;
+import proglog.named.BalancePlan.PartitionLoad;
 import proglog.named.BalancePlan.Node;
 import proglog.named.v1.RebalanceResponse.Move;
 
@@ -27,7 +27,7 @@ final class BalancePlanTest {
     private static final long PLENTY = Long.MAX_VALUE / 2;
 
     private final List<Node> nodes = new ArrayList<>();
-    private final List<Log> logs = new ArrayList<>();
+    private final List<PartitionLoad> partitions = new ArrayList<>();
 
     static IntStream seeds() {
         return IntStream.range(0, 25);
@@ -54,13 +54,17 @@ final class BalancePlanTest {
             for (int i = random.nextInt(mostPartitions); i >= 0; i--) {
                 Collections.shuffle(used, random);
                 List<String> replicas = List.copyOf(used.subList(0, 3));
-                logs.add(new Log(LogNames.of("t" + topic, i), random.nextInt(20) * MIB, replicas));
+                partitions.add(
+                        new PartitionLoad(
+                                PartitionNames.of("t" + topic, i),
+                                random.nextInt(20) * MIB,
+                                replicas));
             }
         }
     }
 
     private BalancePlan plan() {
-        return BalancePlan.of(nodes, logs);
+        return BalancePlan.of(nodes, partitions);
     }
 
     private static int count(Collection<List<String>> replicas, Node node) {
@@ -89,21 +93,25 @@ final class BalancePlanTest {
     }
 
     private void adopt(BalancePlan plan) {
-        logs.replaceAll(log -> new Log(log.name(), log.bytes(), plan.replicas(log.name())));
+        partitions.replaceAll(partition ->
+                new PartitionLoad(
+                        partition.name(), partition.bytes(), plan.replicas(partition.name())));
     }
 
-    private Log log(Move move) {
-        return logs.stream()
-                .filter(log -> log.name().equals(move.getLog()))
+    private PartitionLoad partition(Move move) {
+        return partitions.stream()
+                .filter(partition -> partition.name().equals(move.getLog()))
                 .findAny()
                 .orElseThrow();
     }
 
     private void make(Move move) {
-        Log log = log(move);
-        List<String> replicas = new ArrayList<>(log.replicas());
+        PartitionLoad partition = partition(move);
+        List<String> replicas = new ArrayList<>(partition.replicas());
         replicas.set(replicas.indexOf(move.getFrom()), move.getTo());
-        logs.set(logs.indexOf(log), new Log(log.name(), log.bytes(), replicas));
+        partitions.set(
+                partitions.indexOf(partition),
+                new PartitionLoad(partition.name(), partition.bytes(), replicas));
     }
 
     @ParameterizedTest
@@ -118,12 +126,13 @@ final class BalancePlanTest {
         assertThat(spread(plan.replicas().values(), _ -> true)).isLessThanOrEqualTo(1);
         assertThat(spread(leaders(plan), _ -> true)).isLessThanOrEqualTo(1);
         assertThat(
-                        logs.stream()
+                        partitions.stream()
                                 .collect(
                                         Collectors.groupingBy(
-                                                log -> LogNames.topic(log.name()),
+                                                partition -> PartitionNames.topic(partition.name()),
                                                 Collectors.mapping(
-                                                        log -> plan.replicas(log.name()),
+                                                        partition ->
+                                                                plan.replicas(partition.name()),
                                                         Collectors.toList())))
                                 .values())
                 .allSatisfy(topic -> assertThat(spread(topic, _ -> true)).isLessThanOrEqualTo(1));
@@ -160,8 +169,8 @@ final class BalancePlanTest {
         addTopics(random, 40, 1);
         adopt(plan());
         addNodes("-".repeat(random.nextInt(1, 4)));
-        List<List<String>> before = logs.stream().map(Log::replicas).toList();
-        int share = 3 * logs.size() / nodes.size();
+        List<List<String>> before = partitions.stream().map(PartitionLoad::replicas).toList();
+        int share = 3 * partitions.size() / nodes.size();
         int[] above =
                 nodes.stream()
                         .mapToInt(node -> count(before, node) - share)
@@ -171,7 +180,7 @@ final class BalancePlanTest {
         assertThat(plan().moves())
                 .hasSize(
                         IntStream.of(above).sum()
-                                - Math.min(above.length, 3 * logs.size() % nodes.size()));
+                                - Math.min(above.length, 3 * partitions.size() % nodes.size()));
     }
 
     @ParameterizedTest
@@ -186,16 +195,17 @@ final class BalancePlanTest {
             List<Move> moves = plan().moves();
             assertThat(moves).hasSize(left);
             Move move = moves.get(random.nextInt(left));
-            long zones = zones(log(move).replicas());
+            long zones = zones(partition(move).replicas());
             make(move);
-            assertThat(zones(log(move).replicas()))
+            assertThat(zones(partition(move).replicas()))
                     .as("after %s", move)
                     .isGreaterThanOrEqualTo(zones);
         }
 
-        assertThat(logs)
-                .allSatisfy(log ->
-                        assertThat(log.replicas()).hasSameElementsAs(first.replicas(log.name())));
+        assertThat(partitions)
+                .allSatisfy(partition ->
+                        assertThat(partition.replicas())
+                                .hasSameElementsAs(first.replicas(partition.name())));
     }
 
     @ParameterizedTest
@@ -209,7 +219,7 @@ final class BalancePlanTest {
 
         int steps = 0;
         for (BalancePlan plan = plan(); !plan.moves().isEmpty(); plan = plan()) {
-            List<List<String>> now = logs.stream().map(Log::replicas).toList();
+            List<List<String>> now = partitions.stream().map(PartitionLoad::replicas).toList();
             for (Node node : nodes) {
                 assertThat(count(plan.replicas().values(), node))
                         .isLessThanOrEqualTo(Math.max(node.limit(), count(now, node)));
@@ -221,7 +231,7 @@ final class BalancePlanTest {
                         .isLessThanOrEqualTo(node.spareBytes());
             }
             make(plan.moves().getFirst());
-            assertThat(++steps).isLessThanOrEqualTo(6 * logs.size());
+            assertThat(++steps).isLessThanOrEqualTo(6 * partitions.size());
         }
     }
 
@@ -233,7 +243,7 @@ final class BalancePlanTest {
         nodes.set(3, new Node("n3", "c", 0, 0));
 
         assertThat(plan().moves())
-                .hasSameSizeAs(logs)
+                .hasSameSizeAs(partitions)
                 .allMatch(move -> move.getFrom().equals("n3"));
     }
 
@@ -249,10 +259,12 @@ final class BalancePlanTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void givesANodeSmallLogsInPlaceOfOneThatDoesNotFit(int large) {
+    void givesANodeSmallPartitionsInPlaceOfOneThatDoesNotFit(int large) {
         addNodes("---");
         for (int i = 0; i < 25; i++) {
-            logs.add(new Log("t" + i, i == large ? 500 * MIB : 0, List.of("n0", "n1", "n2")));
+            partitions.add(
+                    new PartitionLoad(
+                            "t" + i, i == large ? 500 * MIB : 0, List.of("n0", "n1", "n2")));
         }
         nodes.add(new Node("small", "", 256, 100 * MIB));
 
@@ -268,7 +280,8 @@ final class BalancePlanTest {
     void namesANodeWhoseLimitIsBelowItsShare(int limit, boolean isNamed) {
         addNodes("---");
         IntStream.range(0, 25)
-                .forEach(i -> logs.add(new Log("t" + i, 0, List.of("n0", "n1", "n2"))));
+                .forEach(i ->
+                        partitions.add(new PartitionLoad("t" + i, 0, List.of("n0", "n1", "n2"))));
         nodes.add(new Node("limited", "", limit, PLENTY));
 
         assertThat(plan().lackingRoom()).isEqualTo(isNamed ? Set.of("limited") : Set.of());
@@ -288,11 +301,11 @@ final class BalancePlanTest {
         addNodes("abcabcabc");
         IntStream.range(0, 768)
                 .mapToObj(i ->
-                        new Log(
-                                LogNames.of("t" + i / 8, i % 8),
+                        new PartitionLoad(
+                                PartitionNames.of("t" + i / 8, i % 8),
                                 0,
                                 List.of("n" + i % 9, "n" + (i + 3) % 9, "n" + (i + 1) % 9)))
-                .forEach(logs::add);
+                .forEach(partitions::add);
         nodes.replaceAll(node -> new Node(node.name(), node.zone(), 999, PLENTY));
 
         assertThat(spread(plan().replicas().values(), _ -> true)).isZero();

@@ -13,7 +13,7 @@ import proglog.security.Subject;
 
 final class BalancerServiceTest {
 
-    private static final class OnlyLogs implements Authorizer {
+    private static final class OnlyTopics implements Authorizer {
 
         @Override
         public boolean permits(Subject subject, String object, Action action) {
@@ -27,16 +27,17 @@ final class BalancerServiceTest {
     }
 
     @Test
-    void auditsACallerWhoMayNotMoveTheLogOfTheGroups() {
-        CallerRights rights = new CallerRights(new OnlyLogs(), new Subject("mover"));
+    void auditsACallerWhoMayNotMoveThePartitionOfTheGroups() {
+        CallerPermissions permissions =
+                new CallerPermissions(new OnlyTopics(), new Subject("mover"));
         CatalogueState all =
                 CatalogueState.newBuilder()
-                        .putLogs(LogNames.GROUPS, LogState.getDefaultInstance())
+                        .putLogs(PartitionNames.GROUPS, LogState.getDefaultInstance())
                         .build();
         try (LoggedLines audit = LoggedLines.of("proglog.audit")) {
-            BalancerService.requirePermission(CatalogueState.getDefaultInstance(), rights);
+            BalancerService.requirePermission(CatalogueState.getDefaultInstance(), permissions);
 
-            assertThatThrownBy(() -> BalancerService.requirePermission(all, rights))
+            assertThatThrownBy(() -> BalancerService.requirePermission(all, permissions))
                     .hasMessage("PERMISSION_DENIED: mover is not permitted to manage groups/*");
             assertThat(audit.lines())
                     .containsOnlyOnce(

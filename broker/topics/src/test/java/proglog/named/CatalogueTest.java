@@ -61,7 +61,7 @@ final class CatalogueTest {
     }
 
     @Test
-    void addsNothingToTheSnapshotOfAClusterWithoutNamedLogs() throws IOException {
+    void addsNothingToTheSnapshotOfAClusterWithoutPartitions() throws IOException {
         assertThat(snapshot()).containsExactly(1, 2);
     }
 
@@ -107,7 +107,7 @@ final class CatalogueTest {
     }
 
     @Test
-    void ignoresAChangeOfALogThatHasChangedMeanwhile() {
+    void ignoresAChangeOfAPartitionThatHasChangedMeanwhile() {
         apply(5, Change.newBuilder().addPut(ORDERS).setPlacement(0));
         LogState seen = catalogue.find("orders").orElseThrow();
         apply(6, Change.newBuilder().addPut(seen.toBuilder().setRetainBytes(1)));
@@ -117,7 +117,7 @@ final class CatalogueTest {
         assertThat(catalogue.find("orders").map(LogState::getRetainBytes)).contains(1L);
     }
 
-    // Both were placed by the same count of copies, and might exceed a node's limit together.
+    // Both were placed by the same count of replicas, and might exceed a node's limit together.
     @Test
     void takesOneOfTwoCreationsThatHaveNotSeenEachOther() {
         apply(5, Change.newBuilder().addPut(ORDERS).setPlacement(0));
@@ -127,7 +127,7 @@ final class CatalogueTest {
     }
 
     @Test
-    void forgetsTheLogsThatABackupLacks() {
+    void forgetsThePartitionsThatABackupLacks() {
         apply(5, Change.newBuilder().addPut(ORDERS).setPlacement(0));
         apply(6, Change.newBuilder().addPut(PAYMENTS).setPlacement(5));
 
@@ -151,7 +151,7 @@ final class CatalogueTest {
     }
 
     @Test
-    void tellsALogFromAnotherOneOfItsName() {
+    void tellsAPartitionFromAnotherOneOfItsName() {
         assertThat(catalogue.isInUse()).isFalse();
         apply(5, Change.newBuilder().addPut(ORDERS).setPlacement(0));
 

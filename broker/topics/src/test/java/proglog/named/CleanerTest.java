@@ -45,7 +45,7 @@ final class CleanerTest {
 
     private static PeerNetwork network;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
     private volatile Instant now = Instant.now();
 
     @SuppressWarnings("NullAway.Init") // each test opens it
@@ -66,8 +66,8 @@ final class CleanerTest {
         replica.close();
     }
 
-    private void open(LogState.Builder log) throws IOException {
-        replica = LoneReplica.open(network, folder, log.build(), () -> now);
+    private void open(LogState.Builder partition) throws IOException {
+        replica = LoneReplica.open(network, directory, partition.build(), () -> now);
     }
 
     // A key with a minus is deleted.
@@ -129,7 +129,7 @@ final class CleanerTest {
     }
 
     @Test
-    void cleansAQuietLogBeforeOtherReplicasRemoveItsTombstones() throws Exception {
+    void cleansAQuietPartitionBeforeOtherReplicasRemoveItsTombstones() throws Exception {
         open(LogState.newBuilder().putSettings("cleanup.policy", "compact"));
         append("a", "-a", "b");
 
@@ -195,7 +195,7 @@ final class CleanerTest {
             assertThat(cursor.next().offset()).isEqualTo(2700);
             appendKilobytes(0, 200);
             assertThat(cleanedAfter(0)).hasSize(300);
-            replica.await(() -> storedBytes(folder.toFile()) < 2 * 320_000);
+            replica.await(() -> storedBytes(directory.toFile()) < 2 * 320_000);
             assertThat(cursor.next().offset()).isEqualTo(2900);
         }
     }
@@ -263,7 +263,7 @@ final class CleanerTest {
     }
 
     @Test
-    void trimmingFreesTheDiskOfAQuietLogAndOutlastsARestart() throws Exception {
+    void trimmingFreesTheDiskOfAQuietPartitionAndOutlastsARestart() throws Exception {
         open(compacted());
         appendKilobytes(0, 100);
         assertThat(replica.clean()).isTrue();
@@ -272,7 +272,7 @@ final class CleanerTest {
                         replica.partition().trim(OptionalLong.of(201), LoneReplica.deadline()))
                 .isInstanceOf(OffsetOutOfRangeException.class);
         var _ = replica.partition().trim(OptionalLong.empty(), LoneReplica.deadline());
-        replica.await(() -> storedBytes(folder.toFile()) < 10_000);
+        replica.await(() -> storedBytes(directory.toFile()) < 10_000);
         append("a", "b");
         var _ = replica.partition().trim(OptionalLong.of(201), LoneReplica.deadline());
         replica.snapshot();
@@ -303,7 +303,7 @@ final class CleanerTest {
     }
 
     @Test
-    void keepsRecordsWithoutAKeyFromBeforeTheLogWasCompacted() throws Exception {
+    void keepsRecordsWithoutAKeyFromBeforeThePartitionWasCompacted() throws Exception {
         open(LogState.newBuilder());
         var _ = replica.append(List.of(Message.of("one"), Message.of(Bytes.NULL)));
         append("a", "a");
@@ -345,7 +345,7 @@ final class CleanerTest {
         var _ =
                 LogCommand.commandLine(StoppedLogs::unpack)
                         .setOut(new PrintWriter(out))
-                        .execute("dump", "--records", folder.resolve("log").toString());
+                        .execute("dump", "--records", directory.resolve("log").toString());
         return out.toString();
     }
 }

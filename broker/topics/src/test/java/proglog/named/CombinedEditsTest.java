@@ -15,16 +15,17 @@ import proglog.named.v1.LogState;
 
 final class CombinedEditsTest {
 
-    private static final LogState LOG = LogState.newBuilder().setName("orders").setId(1).build();
+    private static final LogState PARTITION =
+            LogState.newBuilder().setName("orders").setId(1).build();
     private static final CatalogueState ALL =
-            CatalogueState.newBuilder().putLogs("orders", LOG).build();
+            CatalogueState.newBuilder().putLogs("orders", PARTITION).build();
 
     private final CombinedEdits edits = new CombinedEdits();
     private final List<Long> committed = new CopyOnWriteArrayList<>();
 
-    private void edit(LogState log) {
+    private void edit(LogState partition) {
         edits.make(
-                log,
+                partition,
                 now -> now.toBuilder().setRetainBytes(now.getRetainBytes() + 1).build(),
                 wanted ->
                         committed.add(wanted.apply(ALL).getLogsOrThrow("orders").getRetainBytes()));
@@ -32,10 +33,11 @@ final class CombinedEditsTest {
 
     @Test
     void editsThatArriveDuringACommitShareTheNextOne() throws InterruptedException {
-        List<Thread> threads = Stream.generate(() -> new Thread(() -> edit(LOG))).limit(3).toList();
+        List<Thread> threads =
+                Stream.generate(() -> new Thread(() -> edit(PARTITION))).limit(3).toList();
 
         edits.make(
-                LOG,
+                PARTITION,
                 same -> same,
                 _ -> {
                     for (Thread thread : threads) {
@@ -58,8 +60,8 @@ final class CombinedEditsTest {
     }
 
     @Test
-    void leavesAnotherLogOfTheSameNameAlone() {
-        edit(LOG.toBuilder().setId(2).build());
+    void leavesAnotherPartitionOfTheSameNameAlone() {
+        edit(PARTITION.toBuilder().setId(2).build());
 
         assertThat(committed).containsExactly(0L);
     }
@@ -68,7 +70,7 @@ final class CombinedEditsTest {
     void aFailedCommitFailsItsEdit() {
         assertThatThrownBy(() ->
                         edits.make(
-                                LOG,
+                                PARTITION,
                                 same -> same,
                                 _ -> {
                                     throw new LogUnavailableException("no node leads");

@@ -30,13 +30,13 @@ import proglog.consensus.PeerNetwork;
 import proglog.loadbalance.Message;
 import proglog.named.v1.LogState;
 
-/// Compares a compacted log with a map, through random appends, tombstones, trims, cleanings and
-/// crashes. `-Dproglog.seed` repeats the choices of a run.
+/// Compares a compacted partition with a map, through random appends, tombstones, trims, cleanings
+/// and crashes. `-Dproglog.seed` repeats the choices of a run.
 @Tag("seconds")
 @DisabledOnOs(OS.WINDOWS)
 final class CompactionModelTest {
 
-    private static final LogState LOG =
+    private static final LogState PARTITION =
             LoneReplica.compacted("delete.retention.ms", "3000", "segment.bytes", "65536").build();
     private static final List<Compression> CODECS =
             List.of(
@@ -47,7 +47,7 @@ final class CompactionModelTest {
                     Compression.zstd().build());
     private static PeerNetwork network;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
     private volatile Instant now = Instant.now();
 
     @SuppressWarnings("NullAway.Init") // each test opens it
@@ -88,9 +88,10 @@ final class CompactionModelTest {
 
     private void run(boolean losesPower, int crashes) throws Exception {
         System.out.println("seed " + seed);
-        try (CrashingDisk disk = CrashingDisk.open(folder, losesPower)) {
+        try (CrashingDisk disk = CrashingDisk.open(directory, losesPower)) {
             for (int crash = 0; crash <= crashes; crash++) {
-                try (LoneReplica opened = LoneReplica.open(network, disk.data(), LOG, () -> now)) {
+                try (LoneReplica opened =
+                        LoneReplica.open(network, disk.data(), PARTITION, () -> now)) {
                     replica = opened;
                     check();
                     for (int left = random.nextInt(3); left > 0; left--) {

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 /// A directory whose content at some moment replaces it later: all of it as after a crash, or only
 /// what was synced as after a power cut. For that it is an ext4 in a file, which writes nothing
 /// unasked for five minutes.
-record CrashingDisk(Path folder, boolean losesPower) implements AutoCloseable {
+record CrashingDisk(Path directory, boolean losesPower) implements AutoCloseable {
 
-    static CrashingDisk open(Path folder, boolean losesPower) throws IOException {
-        CrashingDisk disk = new CrashingDisk(folder, losesPower);
-        Files.createDirectory(folder.resolve("disk"));
+    static CrashingDisk open(Path directory, boolean losesPower) throws IOException {
+        CrashingDisk disk = new CrashingDisk(directory, losesPower);
+        Files.createDirectory(directory.resolve("disk"));
         if (losesPower) {
             boolean isMounted =
                     disk.run("truncate -s 48M image && mkfs.ext4 -q -F image && " + MOUNT);
@@ -33,7 +33,7 @@ record CrashingDisk(Path folder, boolean losesPower) implements AutoCloseable {
     private static final String MOUNT = "mount -o loop,commit=300,noauto_da_alloc image disk";
 
     Path data() {
-        return folder.resolve("disk/data");
+        return directory.resolve("disk/data");
     }
 
     /// Keeps the content of this moment. It tries again if a background thread has changed the
@@ -66,7 +66,7 @@ record CrashingDisk(Path folder, boolean losesPower) implements AutoCloseable {
     private boolean run(String script) {
         try {
             return new ProcessBuilder("sh", "-c", "PATH=$PATH:/usr/sbin:/sbin; " + script)
-                            .directory(folder.toFile())
+                            .directory(directory.toFile())
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                             .start()

@@ -35,7 +35,7 @@ final class DiskAdmissionTest {
     }
 
     @Test
-    void aNodeWithoutNamedLogsKeepsNothingBack() {
+    void aNodeWithoutPartitionsKeepsNothingBack() {
         used = 64 * MIB;
 
         assertThat(admits(MIB, true)).isTrue();
@@ -63,9 +63,9 @@ final class DiskAdmissionTest {
         used = 58 * MIB;
 
         assertThat(admits(1, false)).isFalse();
-        assertThat(disk.obstacle().orElseThrow()).contains("6 MiB", "delete a log");
-        assertThat(disk.refusal(MIB)).isEmpty();
-        assertThat(disk.refusal(MIB + 1)).isPresent();
+        assertThat(disk.obstacle().orElseThrow()).contains("6 MiB", "delete a topic");
+        assertThat(disk.rejection(MIB)).isEmpty();
+        assertThat(disk.rejection(MIB + 1)).isPresent();
     }
 
     @Test
@@ -78,7 +78,7 @@ final class DiskAdmissionTest {
         disk.keep();
         assertThat(usable()).isEqualTo(4 * MIB);
         assertThat(admits(1, true)).isFalse();
-        assertThat(disk.refusal(1)).isPresent();
+        assertThat(disk.rejection(1)).isPresent();
 
         used = 30 * MIB;
         disk.keep();

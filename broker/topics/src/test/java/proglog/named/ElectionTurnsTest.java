@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 final class ElectionTurnsTest {
 
     @Test
-    void theFirstCopyOfANewLogStandsAtOnce() {
+    void theFirstReplicaOfANewPartitionStandsAtOnce() {
         assertThat(stands(new ElectionTurns(0), 0, 0, 1000)).containsExactly(0);
     }
 
     @Test
-    void copiesStandOneAfterTheOtherAndEachRoundTakesLonger() {
+    void replicasStandOneAfterTheOtherAndEachRoundTakesLonger() {
         assertThat(stands(new ElectionTurns(4), 0, 0, 9000)).containsExactly(200, 2300, 6500);
         assertThat(stands(new ElectionTurns(4), 1, 0, 9000)).containsExactly(900, 3700, 8600);
         assertThat(stands(new ElectionTurns(4), 2, 0, 9000)).containsExactly(1600, 5100);
     }
 
     @Test
-    void aCopyThatOpensLateAndVotesLetsTheCandidateWin() {
+    void aReplicaThatOpensLateAndVotesLetsTheCandidateWin() {
         ElectionTurns turns = new ElectionTurns(0);
         turns.see(1, nanos(0));
 
@@ -56,7 +56,7 @@ final class ElectionTurnsTest {
     }
 
     @Test
-    void theLastLogWithoutALeaderNoLongerWaitsForTheOtherElections() {
+    void theLastPartitionWithoutALeaderNoLongerWaitsForTheOtherElections() {
         ElectionTurns second = new ElectionTurns(4);
         ElectionTurns third = new ElectionTurns(4);
         assertThat(stands(second, 1, 85, 0, 1650)).isEmpty(); // half of a turn

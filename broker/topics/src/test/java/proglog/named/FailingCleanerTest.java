@@ -53,7 +53,7 @@ final class FailingCleanerTest {
         assertThat(directory).isDirectoryNotContaining("glob:**/cleaning*");
     }
 
-    // A cleaning of this log has five pieces, and the last one ends just before the rename.
+    // A cleaning of this partition has five pieces, and the last one ends just before the rename.
     @Test
     void aCleaningOnAFullDiskLosesNothingAndSucceedsLater() throws Exception {
         append("a", "a", "b");

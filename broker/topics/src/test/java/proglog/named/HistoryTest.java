@@ -9,13 +9,13 @@ import proglog.named.v1.Recovery;
 
 final class HistoryTest {
 
-    private static final LogState LOG =
+    private static final LogState PARTITION =
             LogState.newBuilder()
                     .addRecoveries(recovery(1, 500, 100))
                     .addRecoveries(recovery(2, 900, 300))
                     .build();
 
-    private final History history = History.of(LOG);
+    private final History history = History.of(PARTITION);
 
     private static Recovery recovery(int generation, int epoch, long end) {
         return Recovery.newBuilder().setGeneration(generation).setEpoch(epoch).setEnd(end).build();
@@ -34,7 +34,7 @@ final class HistoryTest {
         assertThat(history.divergence(3)).hasValue(100);
         assertThat(history.divergence(500)).hasValue(300);
         assertThat(history.divergence(900)).isEmpty();
-        assertThat(History.of(History.of(LOG).with(recovery(3, 950, 40))).divergence(3))
+        assertThat(History.of(History.of(PARTITION).with(recovery(3, 950, 40))).divergence(3))
                 .hasValue(40);
     }
 
@@ -52,6 +52,6 @@ final class HistoryTest {
 
     @Test
     void notesARecoveryOnce() {
-        assertThat(history.with(recovery(2, 901, 300))).isEqualTo(LOG);
+        assertThat(history.with(recovery(2, 901, 300))).isEqualTo(PARTITION);
     }
 }

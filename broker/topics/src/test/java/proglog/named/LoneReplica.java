@@ -33,7 +33,7 @@ import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 import proglog.storage.SealedStore;
 
-/// The only replica of a named log, on the real engine, whose clock and cleaner a test drives.
+/// The only replica of a partition, on the real engine, whose clock and cleaner a test drives.
 record LoneReplica(
         Path directory, ReplicaState state, ReplicatedLog log, Cleaner cleaner, PeerNetwork group)
         implements AutoCloseable {
@@ -48,18 +48,18 @@ record LoneReplica(
         }
     }
 
-    /// A log that is cleaned whenever it can be, unless the `settings`, names and values in turn,
-    /// say otherwise.
+    /// A partition that is cleaned whenever it can be, unless the `settings`, names and values in
+    /// turn, say otherwise.
     static LogState.Builder compacted(String... settings) {
-        LogState.Builder log =
+        LogState.Builder partition =
                 LogState.newBuilder()
                         .putSettings("cleanup.policy", "compact,delete")
                         .putSettings("segment.ms", "0")
                         .putSettings("min.cleanable.dirty.ratio", "0");
         for (int i = 0; i < settings.length; i += 2) {
-            log.putSettings(settings[i], settings[i + 1]);
+            partition.putSettings(settings[i], settings[i + 1]);
         }
-        return log;
+        return partition;
     }
 
     static LoneReplica open(

@@ -41,7 +41,7 @@ final class MatchedTextsTest {
     }
 
     @Test
-    void aCallToADeletedLogEndsWithItsReleasedText() {
+    void aCallToADeletedPartitionEndsWithItsReleasedText() {
         Calls call = new Calls("orders", Optional.of("1"), Values.PLAIN);
 
         Status status = Status.fromThrowable(catchThrowable(() -> call.require(Map.of())));

@@ -35,26 +35,26 @@ final class PlacementTest {
                         .toList(),
                 node -> !down.contains(node),
                 _ -> 64,
-                node -> old.contains(node) ? LogFormat.KAFKA_BATCHES : LogFormat.SETTINGS,
+                node -> old.contains(node) ? ClusterFormat.KAFKA_BATCHES : ClusterFormat.SETTINGS,
                 node -> zones.getOrDefault(node, ""),
                 draining::contains);
     }
 
     private LogState create(int nodes) {
         int id = all.getLogsCount();
-        LogState log =
+        LogState partition =
                 placement(nodes)
                         .founded(LogState.newBuilder().setName("log" + id).setId(id).build());
-        all.putLogs(log.getName(), log);
-        return log;
+        all.putLogs(partition.getName(), partition);
+        return partition;
     }
 
-    private static List<String> nodes(LogState log) {
-        return log.getCopiesList().stream().map(CopyState::getNode).toList();
+    private static List<String> nodes(LogState partition) {
+        return partition.getCopiesList().stream().map(CopyState::getNode).toList();
     }
 
     @Test
-    void keepsACompactedLogOffANodeOfAnEarlierVersion() {
+    void keepsACompactedPartitionOffANodeOfAnEarlierVersion() {
         old.add("n0");
         LogState table =
                 LogState.newBuilder()
@@ -73,16 +73,17 @@ final class PlacementTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 9})
-    void spreadsCopiesAndLeaders(int nodes) {
+    void spreadsReplicasAndLeaders(int nodes) {
         IntStream.range(0, 10 * nodes).forEach(_ -> create(nodes));
 
-        assertThat(IntStream.range(0, nodes).mapToLong(i -> placement(nodes).copies("n" + i)))
+        assertThat(IntStream.range(0, nodes).mapToLong(i -> placement(nodes).replicasOn("n" + i)))
                 .containsOnly(30L);
         var led =
                 all.getLogsMap().values().stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        log -> nodes(log).getFirst(), Collectors.counting()));
+                                        partition -> nodes(partition).getFirst(),
+                                        Collectors.counting()));
         assertThat(led.values())
                 .hasSize(nodes)
                 .allSatisfy(count -> assertThat(count).isBetween(9L, 11L));
@@ -97,7 +98,7 @@ final class PlacementTest {
 
     @ParameterizedTest
     @CsvSource({"aabbcc,3", "aaaabc,3", "abcd,3", "aaabbb,2", "aaaab,2", "aaa--,3", "aaaa,1"})
-    void putsTheReplicasOfANewLogIntoAsManyZonesAsThereAre(String letters, int expected) {
+    void putsTheReplicasOfANewPartitionIntoAsManyZonesAsThereAre(String letters, int expected) {
         giveZones(letters);
 
         for (int i = 0; i < 12; i++) {
@@ -113,13 +114,13 @@ final class PlacementTest {
     @Test
     void replacesAReplicaInItsZoneOrElseInAnother() {
         giveZones("abcabc");
-        LogState log = create(3);
+        LogState partition = create(3);
         down.add("n2");
 
-        assertThat(staying(placement(6).vacated(log, "n2"::equals))).contains("n5");
-        assertThat(staying(placement(6).moved(log, "n2", ""))).contains("n5");
+        assertThat(staying(placement(6).vacated(partition, "n2"::equals))).contains("n5");
+        assertThat(staying(placement(6).moved(partition, "n2", ""))).contains("n5");
         down.add("n5");
-        assertThat(staying(placement(6).vacated(log, "n2"::equals))).contains("n3");
+        assertThat(staying(placement(6).vacated(partition, "n2"::equals))).contains("n3");
     }
 
     @Test
@@ -141,18 +142,18 @@ final class PlacementTest {
     }
 
     @Test
-    void aMoveAddsACopyThatMayNotVoteAndCanBeRepeated() {
+    void aMoveAddsAReplicaThatMayNotVoteAndCanBeRepeated() {
         LogState moving = placement(4).moved(create(3), "n0", "");
 
-        assertThat(Assignments.on(moving, "n3").filter(copy -> !Assignments.votes(copy)))
+        assertThat(Assignments.on(moving, "n3").filter(replica -> !Assignments.votes(replica)))
                 .isPresent();
         assertThat(Assignments.on(moving, "n0").filter(CopyState::getIsLeaving)).isPresent();
         assertThat(placement(4).moved(moving, "n0", "")).isEqualTo(moving);
     }
 
-    private static List<String> staying(LogState log) {
-        return log.getCopiesList().stream()
-                .filter(copy -> !copy.getIsLeaving())
+    private static List<String> staying(LogState partition) {
+        return partition.getCopiesList().stream()
+                .filter(replica -> !replica.getIsLeaving())
                 .map(CopyState::getNode)
                 .sorted()
                 .toList();
@@ -184,26 +185,29 @@ final class PlacementTest {
     }
 
     @Test
-    void theCopyOfANodeThatIsGoneIsReplacedOrElseDroppedFromASmallerCluster() {
-        LogState log = create(3);
+    void theReplicaOfANodeThatIsGoneIsReplacedOrElseDroppedFromASmallerCluster() {
+        LogState partition = create(3);
         down.add("n2");
 
-        assertThat(staying(placement(4).vacated(log, "n2"::equals)))
+        assertThat(staying(placement(4).vacated(partition, "n2"::equals)))
                 .containsExactly("n0", "n1", "n3");
-        assertThat(staying(placement(3).vacated(log, "n2"::equals))).containsExactly("n0", "n1");
-        assertThat(staying(placement(2).moved(log, "n2", ""))).containsExactly("n0", "n1");
+        assertThat(staying(placement(3).vacated(partition, "n2"::equals)))
+                .containsExactly("n0", "n1");
+        assertThat(staying(placement(2).moved(partition, "n2", ""))).containsExactly("n0", "n1");
         down.add("n3");
-        assertThat(placement(4).vacated(log, "n2"::equals)).as("n3 may return").isEqualTo(log);
+        assertThat(placement(4).vacated(partition, "n2"::equals))
+                .as("n3 may return")
+                .isEqualTo(partition);
     }
 
     @Test
-    void theLastWorkingCopyStaysAndANodeThatReturnsKeepsItsCopy() {
-        LogState log = create(3);
+    void theLastWorkingReplicaStaysAndANodeThatReturnsKeepsItsReplica() {
+        LogState partition = create(3);
         down.add("n2");
-        LogState leaving = placement(3).vacated(log, "n2"::equals);
+        LogState leaving = placement(3).vacated(partition, "n2"::equals);
         assertThat(placement(3).toppedUp(leaving)).isEqualTo(leaving);
         down.addAll(List.of("n0", "n1"));
-        assertThat(placement(3).vacated(log, "n2"::equals)).isEqualTo(log);
+        assertThat(placement(3).vacated(partition, "n2"::equals)).isEqualTo(partition);
 
         down.clear();
 
@@ -211,14 +215,15 @@ final class PlacementTest {
     }
 
     @Test
-    void refusesAMoveToANodeThatCannotTakeTheCopy() {
-        LogState log = create(3);
+    void rejectsAMoveToANodeThatCannotTakeTheReplica() {
+        LogState partition = create(3);
         down.add("n3");
 
-        assertThatThrownBy(() -> placement(4).moved(log, "n0", "n1"))
+        assertThatThrownBy(() -> placement(4).moved(partition, "n0", "n1"))
                 .hasMessageContaining("already");
-        assertThatThrownBy(() -> placement(4).moved(log, "n0", "n3")).hasMessageContaining("is up");
-        assertThatThrownBy(() -> placement(4).moved(log, "n0", ""))
+        assertThatThrownBy(() -> placement(4).moved(partition, "n0", "n3"))
+                .hasMessageContaining("is up");
+        assertThatThrownBy(() -> placement(4).moved(partition, "n0", ""))
                 .hasMessageContaining("add a node");
     }
 

@@ -15,14 +15,14 @@ import proglog.consensus.PeerNetwork;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 
-/// The node `b` leads a log, and is the only voter of the default log. The log's other replica is
-/// on the node `dead`, which never responds.
+/// The node `b` leads a partition, and is the only voter of the default log. The partition's other
+/// replica is on the node `dead`, which never responds.
 final class ReassignmentsTest {
 
     @AutoClose private static PeerNetwork network;
 
     private ScriptedNode node;
-    private LogState log = LogState.getDefaultInstance();
+    private LogState partition = LogState.getDefaultInstance();
 
     @BeforeAll
     static void listen(@TempDir Path certificates) throws IOException {
@@ -32,13 +32,13 @@ final class ReassignmentsTest {
     @BeforeEach
     void create(@TempDir Path directory) {
         node = new ScriptedNode(network, directory);
-        log = node.create(1, "b", "dead");
-        node.peerLeads(log, true);
+        partition = node.create(1, "b", "dead");
+        node.peerLeads(partition, true);
     }
 
     private List<String> staying() {
-        return node.current(log).getCopiesList().stream()
-                .filter(copy -> !copy.getIsLeaving())
+        return node.current(partition).getCopiesList().stream()
+                .filter(replica -> !replica.getIsLeaving())
                 .map(CopyState::getNode)
                 .toList();
     }
@@ -59,7 +59,7 @@ final class ReassignmentsTest {
     }
 
     @Test
-    void keepsTheReplicaOfALogThatHasNoLeader() {
+    void keepsTheReplicaOfAPartitionThatHasNoLeader() {
         LogState led = node.create(2, "b", "dead");
         node.peerLeads(led, true);
         Reassignments reassignments = new Reassignments(node.context, Duration.ZERO);

@@ -21,7 +21,7 @@ import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.RebalanceResponse.Move;
 
-/// The steps of a rebalance of four logs that are on the nodes a, b and c, when d has joined.
+/// The steps of a rebalance of four partitions that are on the nodes a, b and c, when d has joined.
 final class RebalanceTest {
 
     private final CatalogueState.Builder all = CatalogueState.newBuilder();
@@ -34,16 +34,16 @@ final class RebalanceTest {
             nodes.put(node, NodeReport.newBuilder().setMaxCopies(9).setSpareBytes(1L << 40));
         }
         for (int id = 0; id < 4; id++) {
-            LogState.Builder log = LogState.newBuilder().setName("log" + id).setId(id);
+            LogState.Builder partition = LogState.newBuilder().setName("log" + id).setId(id);
             List.of("a", "b", "c")
                     .forEach(node ->
-                            log.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER));
-            put(log.build());
+                            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER));
+            put(partition.build());
         }
     }
 
-    private void put(LogState log) {
-        all.putLogs(log.getName(), log);
+    private void put(LogState partition) {
+        all.putLogs(partition.getName(), partition);
     }
 
     private NodeReport.Builder node(String name) {
@@ -53,15 +53,15 @@ final class RebalanceTest {
     // The first voter that is up leads.
     private NodeReport report(String node) {
         NodeReport.Builder report = node(node).clone();
-        for (LogState log : all.getLogsMap().values()) {
+        for (LogState partition : all.getLogsMap().values()) {
             Optional<String> leader =
-                    log.getCopiesList().stream()
+                    partition.getCopiesList().stream()
                             .filter(Assignments::votes)
                             .map(CopyState::getNode)
                             .filter(nodes::containsKey)
                             .findFirst();
             report.putCopies(
-                    Assignments.group(log),
+                    Assignments.group(partition),
                     CopyReport.newBuilder()
                             .setIsOpen(true)
                             .setLeads(leader.equals(Optional.of(node)))
@@ -73,12 +73,12 @@ final class RebalanceTest {
     }
 
     private Rebalance rebalance(String... without) {
-        Map<String, NodeStatuses.Answer> answers = new TreeMap<>();
+        Map<String, NodeStatuses.Response> responses = new TreeMap<>();
         nodes.keySet()
                 .forEach(node ->
-                        answers.put(
+                        responses.put(
                                 node,
-                                new NodeStatuses.Answer(Optional.of(report(node)), Status.OK)));
+                                new NodeStatuses.Response(Optional.of(report(node)), Status.OK)));
         Placement placement =
                 new Placement(
                         all.build(),
@@ -87,10 +87,10 @@ final class RebalanceTest {
                                 .toList(),
                         nodes::containsKey,
                         _ -> 9,
-                        _ -> LogFormat.OWN,
+                        _ -> ClusterFormat.OWN,
                         node -> zones.getOrDefault(node, ""),
                         _ -> false);
-        return new Rebalance(placement, new Descriptions(answers), Set.of(without));
+        return new Rebalance(placement, new Descriptions(responses), Set.of(without));
     }
 
     private Move begin(Rebalance rebalance, int maxMoving) {
@@ -100,8 +100,10 @@ final class RebalanceTest {
     }
 
     private void complete(Move move) {
-        LogState log = Assignments.without(all.getLogsOrThrow(move.getLog()), move.getFrom());
-        put(Assignments.with(log, move.getTo(), copy -> copy.setPhase(Phase.PHASE_VOTER)));
+        LogState partition = Assignments.without(all.getLogsOrThrow(move.getLog()), move.getFrom());
+        put(
+                Assignments.with(
+                        partition, move.getTo(), replica -> replica.setPhase(Phase.PHASE_VOTER)));
     }
 
     @Test
@@ -110,7 +112,7 @@ final class RebalanceTest {
         Move second = begin(rebalance(), 2);
         assertThat(rebalance().next(2)).isEmpty();
         assertThat(Assignments.on(all.getLogsOrThrow(first.getLog()), first.getFrom()))
-                .hasValueSatisfying(copy -> assertThat(copy.getAwaitsSync()).isTrue());
+                .hasValueSatisfying(replica -> assertThat(replica.getAwaitsSync()).isTrue());
 
         List.of(first, second).forEach(this::complete);
         complete(begin(rebalance(), 2));
@@ -123,7 +125,7 @@ final class RebalanceTest {
     }
 
     @Test
-    void takesNoSyncedReplicaFromALogThatLacksOne() {
+    void takesNoSyncedReplicaFromAPartitionThatLacksOne() {
         lagging.add("c");
 
         complete(begin(rebalance(), 9));
@@ -136,8 +138,8 @@ final class RebalanceTest {
 
     @Test
     void aReplicaThatIsRebuiltIsProgressAndNoObstacle() {
-        for (LogState log : List.copyOf(all.getLogsMap().values())) {
-            put(Assignments.with(log, "c", copy -> copy.setPhase(Phase.PHASE_JOINING)));
+        for (LogState partition : List.copyOf(all.getLogsMap().values())) {
+            put(Assignments.with(partition, "c", replica -> replica.setPhase(Phase.PHASE_JOINING)));
         }
         lagging.add("c");
 
@@ -157,21 +159,21 @@ final class RebalanceTest {
     }
 
     @Test
-    void refusesWhatWouldLeaveTooFewNodesOrTooLittleRoom() {
+    void rejectsWhatWouldLeaveTooFewNodesOrTooLittleRoom() {
         assertThatThrownBy(() -> rebalance("a", "b")).hasMessageContaining("only 2 of the nodes");
         node("d").setMaxCopies(3);
         assertThatThrownBy(() -> rebalance("a")).hasMessageContaining("no room");
     }
 
     @Test
-    void refusesWhileANodeIsOfAnEarlierVersion() {
+    void rejectsWhileANodeIsOfAnEarlierVersion() {
         node("b").clearSpareBytes();
 
         assertThatThrownBy(this::rebalance).hasMessageContaining("b is of an earlier version");
     }
 
     @Test
-    void namesTheLogsThatANodesLimitKeepsOutOfAZone() {
+    void namesThePartitionsThatANodesLimitKeepsOutOfAZone() {
         zones = Map.of("a", "x", "b", "x", "c", "y", "d", "z");
         assertThat(rebalance().describe().getLackingZonesList()).isEmpty();
 

@@ -52,9 +52,9 @@ final class ReconcilerTest {
         });
     }
 
-    private Replica open(LogState log) {
-        lookUntil(() -> reconciler.open(log).isPresent());
-        return reconciler.open(log).orElseThrow();
+    private Replica open(LogState partition) {
+        lookUntil(() -> reconciler.open(partition).isPresent());
+        return reconciler.open(partition).orElseThrow();
     }
 
     private Path files(long id) {
@@ -73,7 +73,7 @@ final class ReconcilerTest {
     }
 
     @Test
-    void itsIdleThreadWakesUpForTheFirstLog() {
+    void itsIdleThreadWakesUpForTheFirstPartition() {
         try (var _ = BackgroundThread.start("reconciler", reconciler::run)) {
             ScriptedNode.await(reconciler::isCurrent);
             node.events.release(); // ends the pause after the first pass
@@ -81,8 +81,8 @@ final class ReconcilerTest {
                     () -> node.events.availablePermits() == 0 && node.events.hasQueuedThreads());
             assertThat(directory).isEmptyDirectory();
 
-            LogState log = node.create(1, "a");
-            ScriptedNode.await(() -> reconciler.open(log).isPresent());
+            LogState partition = node.create(1, "a");
+            ScriptedNode.await(() -> reconciler.open(partition).isPresent());
         }
     }
 
@@ -112,30 +112,30 @@ final class ReconcilerTest {
 
     @Test
     void appliesNewSettingsWithoutReopeningAndWithoutAMajority() {
-        LogState log = node.create(1, "a");
-        Replica replica = open(log);
-        node.change(log, now -> now.toBuilder().setRetainMillis(60_000).build());
+        LogState partition = node.create(1, "a");
+        Replica replica = open(partition);
+        node.change(partition, now -> now.toBuilder().setRetainMillis(60_000).build());
         node.hasMajority(false);
 
         lookUntil(() -> replica.state().getRetainMillis() == 60_000);
-        assertThat(reconciler.open(log)).containsSame(replica);
+        assertThat(reconciler.open(partition)).containsSame(replica);
     }
 
     @Test
     void opensAReplicaThatHasMovedAwayAndBack() {
-        LogState log = node.create(1, "a");
-        Replica first = open(log);
-        node.change(log, now -> Assignments.with(now, "a", replica -> replica.setNode("b")));
+        LogState partition = node.create(1, "a");
+        Replica first = open(partition);
+        node.change(partition, now -> Assignments.with(now, "a", replica -> replica.setNode("b")));
         lookUntil(() -> Files.notExists(files(1)));
 
-        node.change(log, now -> now.toBuilder().addCopies(log.getCopies(0)).build());
-        assertThat(open(log)).isNotSameAs(first);
+        node.change(partition, now -> now.toBuilder().addCopies(partition.getCopies(0)).build());
+        assertThat(open(partition)).isNotSameAs(first);
     }
 
     @Test
     void aNewReplicaWaitsForItsTurnBeforeItWritesAndTellsOtherNodes() {
         node.context.opening().acquireUninterruptibly();
-        LogState log = node.create(1, "a");
+        LogState partition = node.create(1, "a");
         try {
             lookUntil(() -> reconciler.report(false).getIsOpening());
             assertThat(files(1)).doesNotExist();
@@ -143,7 +143,7 @@ final class ReconcilerTest {
             node.context.opening().release();
         }
 
-        assertThat(open(log).report(false).hasLastIndex()).isTrue();
+        assertThat(open(partition).report(false).hasLastIndex()).isTrue();
         assertThat(reconciler.report(false).getIsOpening()).isFalse();
     }
 

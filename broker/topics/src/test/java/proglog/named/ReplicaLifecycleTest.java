@@ -33,7 +33,7 @@ final class ReplicaLifecycleTest {
 
     @TempDir Path directory;
     private ScriptedNode node;
-    private LogState log;
+    private LogState partition;
     private ReplicaFiles files;
     private ReplicaLifecycle lifecycle;
 
@@ -45,7 +45,7 @@ final class ReplicaLifecycleTest {
     @BeforeEach
     void create() {
         node = new ScriptedNode(network, directory);
-        log = node.create(ID, "a", "b", "c");
+        partition = node.create(ID, "a", "b", "c");
         files = ReplicaFiles.of(directory, ID);
         lifecycle = new ReplicaLifecycle(node.context, ID);
     }
@@ -60,9 +60,9 @@ final class ReplicaLifecycleTest {
         lifecycle = new ReplicaLifecycle(node.context, ID);
     }
 
-    // The log that it passes is out of date, as the reconciler's may be.
+    // The partition that it passes is out of date, as the reconciler's may be.
     private void step() {
-        lifecycle.look(Optional.of(log), 1);
+        lifecycle.look(Optional.of(partition), 1);
         ScriptedNode.await(() -> !lifecycle.isBusy());
     }
 
@@ -84,11 +84,11 @@ final class ReplicaLifecycleTest {
     }
 
     private CopyState assigned() {
-        return Assignments.on(node.current(log), "a").orElseThrow();
+        return Assignments.on(node.current(partition), "a").orElseThrow();
     }
 
     private void assign(Consumer<CopyState.Builder> change) {
-        node.change(log, now -> Assignments.with(now, "a", change));
+        node.change(partition, now -> Assignments.with(now, "a", change));
     }
 
     private String problem() {
@@ -130,13 +130,13 @@ final class ReplicaLifecycleTest {
     @Test
     void wakesWaitingFetchesOnceTheReplicaIsClosed() {
         openWithARecord();
-        Partition partition = lifecycle.open().orElseThrow().partition();
+        Partition replica = lifecycle.open().orElseThrow().partition();
         var sawNoLeader = new AtomicBoolean();
         var _ =
-                partition.watch(() ->
+                replica.watch(() ->
                         sawNoLeader.compareAndSet(
-                                false, !partition.log().consensus().leadership().isSelf()));
-        node.delete(log);
+                                false, !replica.log().consensus().leadership().isSelf()));
+        node.delete(partition);
         step();
 
         assertThat(sawNoLeader).isTrue();
@@ -168,11 +168,11 @@ final class ReplicaLifecycleTest {
     void aReplicaWhoseMoveWasCancelledIsOpenOnlyWhileNoOtherNodeLeads() {
         step();
         assign(replica -> replica.setPhase(Phase.PHASE_JOINING).setIsLeaving(true));
-        node.peerLeads(log, true);
+        node.peerLeads(partition, true);
         step();
         assertThat(lifecycle.open()).isEmpty();
 
-        node.peerLeads(log, false);
+        node.peerLeads(partition, false);
         step();
         assertThat(lifecycle.open()).isPresent();
     }
@@ -186,7 +186,7 @@ final class ReplicaLifecycleTest {
         assertThat(problem()).contains("no other replica is the leader", "'vote' is missing");
         assertThat(files.hasLog()).isTrue();
 
-        node.peerLeads(log, true);
+        node.peerLeads(partition, true);
         restart(); // skips the pause after a failure
         step();
         step();
@@ -197,7 +197,7 @@ final class ReplicaLifecycleTest {
     @Test
     void deletesItsFilesWhenTheReplicaHasMovedAway() {
         openWithARecord();
-        node.change(log, now -> now.toBuilder().removeCopies(0).build());
+        node.change(partition, now -> now.toBuilder().removeCopies(0).build());
         step();
 
         assertThat(lifecycle.isDeleted()).isTrue();
@@ -205,24 +205,24 @@ final class ReplicaLifecycleTest {
     }
 
     @Test
-    void keepsItsFilesAfterARecoveryOnAnotherNodeUntilTheLogIsDeleted() {
+    void keepsItsFilesAfterARecoveryOnAnotherNodeUntilThePartitionIsDeleted() {
         openWithARecord();
-        node.change(log, now -> Catalogue.seeded(now, "b"));
+        node.change(partition, now -> Catalogue.seeded(now, "b"));
         step();
         assertThat(files.aside().resolve("log")).isNotEmptyDirectory();
 
-        node.delete(log);
+        node.delete(partition);
         restart();
         step();
         assertThat(ReplicaFiles.root(directory)).isEmptyDirectory();
     }
 
     @Test
-    void keepsTheFilesOfALogThatTheCatalogueMayHaveLostInAConflict() throws IOException {
+    void keepsTheFilesOfAPartitionThatTheCatalogueMayHaveLostInAConflict() throws IOException {
         openWithARecord();
         restart();
         Files.createDirectory(directory.resolve("conflict-1"));
-        node.delete(log);
+        node.delete(partition);
         step();
 
         assertThat(Path.of(files.directory() + ".conflict-1", "log")).isNotEmptyDirectory();
@@ -231,18 +231,18 @@ final class ReplicaLifecycleTest {
     @Test
     void seedsANewGenerationWithItsRecords() {
         openWithARecord();
-        node.change(log, now -> Catalogue.seeded(now, "a"));
+        node.change(partition, now -> Catalogue.seeded(now, "a"));
         step();
         step();
 
         assertThat(assigned().getPhase()).isEqualTo(Phase.PHASE_VOTER);
-        assertThat(node.current(log).getRecoveries(0).getEnd()).isEqualTo(1);
+        assertThat(node.current(partition).getRecoveries(0).getEnd()).isEqualTo(1);
         assertHasTheRecord();
     }
 
     @Test
     void aSeedWithoutFilesSaysWhatToDo() {
-        node.change(log, now -> Catalogue.seeded(now, "a"));
+        node.change(partition, now -> Catalogue.seeded(now, "a"));
         step();
 
         assertThat(problem()).contains("copy another replica's files into logs/0000000000000001");

@@ -17,8 +17,8 @@ import proglog.named.v1.NodeReport;
 
 final class ReplicaSetTest {
 
-    private final Map<String, NodeStatuses.Answer> answers = new HashMap<>();
-    private LogState log =
+    private final Map<String, NodeStatuses.Response> responses = new HashMap<>();
+    private LogState partition =
             LogState.newBuilder()
                     .addAllCopies(
                             List.of("a", "b", "c").stream()
@@ -32,16 +32,18 @@ final class ReplicaSetTest {
 
     private ReplicaSet replicas() {
         return new ReplicaSet(
-                log,
+                partition,
                 node ->
-                        Optional.ofNullable(answers.get(node))
-                                .flatMap(NodeStatuses.Answer::report));
+                        Optional.ofNullable(responses.get(node))
+                                .flatMap(NodeStatuses.Response::report));
     }
 
-    private void reports(String node, CopyReport.Builder copy) {
+    private void reports(String node, CopyReport.Builder replica) {
         NodeReport report =
-                NodeReport.newBuilder().putCopies(Assignments.group(log), copy.build()).build();
-        answers.put(node, new NodeStatuses.Answer(Optional.of(report), Status.OK));
+                NodeReport.newBuilder()
+                        .putCopies(Assignments.group(partition), replica.build())
+                        .build();
+        responses.put(node, new NodeStatuses.Response(Optional.of(report), Status.OK));
     }
 
     private static CopyReport.Builder open(long next) {
@@ -79,7 +81,7 @@ final class ReplicaSetTest {
                 replicas().reports().apply("a").orElseThrow().toBuilder()
                         .setIsOpening(true)
                         .build();
-        answers.put("a", new NodeStatuses.Answer(Optional.of(opening), Status.OK));
+        responses.put("a", new NodeStatuses.Response(Optional.of(opening), Status.OK));
         assertThat(replicas().isPreferredLeaderSettled()).isFalse();
     }
 
@@ -90,20 +92,20 @@ final class ReplicaSetTest {
         reports("c", open(2).setIsBehind(true));
 
         assertThat(replicas().inSync()).containsExactly("a", "b");
-        assertThat(new Descriptions(answers).of(log).getCopiesList())
+        assertThat(new Descriptions(responses).of(partition).getCopiesList())
                 .map(CopyInfo::getProblem)
                 .containsExactly("", "", "it is catching up, at offset 2 of 900");
     }
 
     @Test
-    void theReplicasOfANewLogAreInSyncAtOnce() {
+    void theReplicasOfANewPartitionAreInSyncAtOnce() {
         List.of("a", "b", "c").forEach(node -> reports(node, open(0).setIsBehind(true)));
 
         assertThat(replicas().inSync()).containsExactly("a", "b", "c");
     }
 
     @Test
-    void anElectionStrandsNoLog() {
+    void anElectionStrandsNoPartition() {
         reports("a", open(5));
         reports("b", open(5));
 
@@ -121,13 +123,14 @@ final class ReplicaSetTest {
     }
 
     @Test
-    void aLogIsStrandedWhenMostVotersAreDownDamagedOrFenced() {
+    void aPartitionIsStrandedWhenMostVotersAreDownDamagedOrFenced() {
         reports("a", open(5));
         assertThat(isStranded()).isTrue();
 
         reports("b", CopyReport.newBuilder().setProblem("damaged"));
         reports("c", CopyReport.newBuilder());
-        log = Assignments.with(log, "c", copy -> copy.setPhase(Phase.PHASE_FENCED));
+        partition =
+                Assignments.with(partition, "c", replica -> replica.setPhase(Phase.PHASE_FENCED));
         assertThat(isStranded()).isTrue();
     }
 
@@ -155,7 +158,7 @@ final class ReplicaSetTest {
         reports("b", open(5));
         assertThat(replicas().hasMajorityWithout("c")).isTrue();
         assertThat(replicas().hasMajorityWithout("b")).isFalse();
-        log = log.toBuilder().removeCopies(2).build();
+        partition = partition.toBuilder().removeCopies(2).build();
         assertThat(replicas().hasMajorityWithout("b")).isFalse();
         assertThat(replicas().hasMajorityAfterRemoving("b")).isTrue();
     }
@@ -163,18 +166,19 @@ final class ReplicaSetTest {
     @Test
     void aLeavingReplicaInSyncStandsInForTheJoiningOne() {
         List.of("a", "b", "c", "d").forEach(node -> reports(node, open(5)));
-        log =
-                Assignments.with(log, "a", copy -> copy.setIsLeaving(true)).toBuilder()
+        partition =
+                Assignments.with(partition, "a", replica -> replica.setIsLeaving(true)).toBuilder()
                         .addCopies(
                                 CopyState.newBuilder().setNode("d").setPhase(Phase.PHASE_JOINING))
                         .build();
         assertThat(replicas().missing()).isZero();
 
-        answers.remove("a");
+        responses.remove("a");
         assertThat(replicas().missing()).isOne();
 
         reports("a", open(5));
-        log = Assignments.with(log, "d", copy -> copy.setPhase(Phase.PHASE_VOTER));
+        partition =
+                Assignments.with(partition, "d", replica -> replica.setPhase(Phase.PHASE_VOTER));
         assertThat(replicas().missing()).as("with four in sync").isZero();
     }
 }

@@ -24,12 +24,12 @@ import proglog.named.v1.LogState;
 /// One replica that commits its proposals when it is told to.
 final class ReplicaStateTest {
 
-    private static final LogState LOG = LogState.getDefaultInstance();
+    private static final LogState PARTITION = LogState.getDefaultInstance();
     private static final long MILLIS = 5_000_000_000L;
 
     private final List<Runnable> commits = new ArrayList<>();
     private final List<BatchView> proposed = new ArrayList<>();
-    private ReplicaState state = new ReplicaState(LOG, new DiskAdmission());
+    private ReplicaState state = new ReplicaState(PARTITION, new DiskAdmission());
     private long next;
 
     // Two records with the timestamp 1000 + sequence.
@@ -96,7 +96,7 @@ final class ReplicaStateTest {
                         Group.newBuilder().setName("billing").build().toByteArray()));
         Map<Byte, byte[]> snapshot = state.snapshot();
 
-        state = new ReplicaState(LOG, new DiskAdmission());
+        state = new ReplicaState(PARTITION, new DiskAdmission());
         state.restore(snapshot);
 
         assertThat(state.hasKafkaBatches()).isTrue();

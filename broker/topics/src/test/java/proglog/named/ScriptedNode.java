@@ -104,40 +104,43 @@ final class ScriptedNode {
         assertThat(LoneReplica.deadline().poll(Duration.ofMillis(2), condition)).isTrue();
     }
 
-    /// Adds a log with replicas on `nodes`. Raft knows only `a`, which therefore elects itself.
+    /// Adds a partition with replicas on `nodes`. Raft knows only `a`, which therefore elects
+    /// itself.
     LogState create(long id, String... nodes) {
         String address = context.config().self().raftAddress();
-        LogState.Builder log = LogState.newBuilder().setName("log" + id).setId(id);
-        log.addFoundersBuilder().setName("a").setRaftAddr(address).setRpcAddr(address);
+        LogState.Builder partition = LogState.newBuilder().setName("log" + id).setId(id);
+        partition.addFoundersBuilder().setName("a").setRaftAddr(address).setRpcAddr(address);
         for (String node : nodes) {
-            log.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER);
+            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER);
         }
-        commit(Change.newBuilder().addPut(log));
-        return current(log.build());
+        commit(Change.newBuilder().addPut(partition));
+        return current(partition.build());
     }
 
-    LogState current(LogState log) {
-        return catalogue.current(log).orElseThrow();
+    LogState current(LogState partition) {
+        return catalogue.current(partition).orElseThrow();
     }
 
-    void change(LogState log, UnaryOperator<LogState> change) {
-        commit(Change.newBuilder().addPut(change.apply(current(log))));
+    void change(LogState partition, UnaryOperator<LogState> change) {
+        commit(Change.newBuilder().addPut(change.apply(current(partition))));
     }
 
-    void delete(LogState log) {
-        commit(Change.newBuilder().addDelete(current(log)));
+    void delete(LogState partition) {
+        commit(Change.newBuilder().addDelete(current(partition)));
     }
 
     void hasMajority(boolean has) {
         hasMajority = has;
     }
 
-    /// Makes `b` report whether it leads `log`.
-    void peerLeads(LogState log, boolean leads) {
+    /// Makes `b` report whether it leads `partition`.
+    void peerLeads(LogState partition, boolean leads) {
         CopyReport replica = CopyReport.newBuilder().setIsOpen(true).setLeads(leads).build();
         ofPeer =
                 Optional.of(
-                        NodeReport.newBuilder().putCopies(Assignments.group(log), replica).build());
+                        NodeReport.newBuilder()
+                                .putCopies(Assignments.group(partition), replica)
+                                .build());
         context.reports().poll();
     }
 }

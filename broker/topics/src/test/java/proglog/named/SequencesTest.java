@@ -28,11 +28,12 @@ final class SequencesTest {
 
     private static final long CREATED = 1000;
     private static final long YOUNG = (CREATED + 1) << Sequences.TIME_SHIFT;
-    private static final LogState LOG = LogState.newBuilder().setCreatedMillis(CREATED).build();
+    private static final LogState PARTITION =
+            LogState.newBuilder().setCreatedMillis(CREATED).build();
     private static final long DAY = Duration.ofDays(1).toMillis();
 
     private final List<CompletableFuture<OffsetRange>> proposals = new ArrayList<>();
-    private Sequences sequences = new Sequences(LOG);
+    private Sequences sequences = new Sequences(PARTITION);
     private long millis = CREATED;
     private long term = 1;
 
@@ -58,7 +59,7 @@ final class SequencesTest {
                 stamp(producer, epoch, sequence), new OffsetRange(offset, offset + 10), millis);
     }
 
-    private void assertRefused(long producer, int epoch, int sequence, Refusal why) {
+    private void assertRejected(long producer, int epoch, int sequence, Refusal why) {
         assertThatThrownBy(() -> propose(producer, epoch, sequence).join())
                 .hasMessage(why.exception().getMessage());
     }
@@ -66,7 +67,7 @@ final class SequencesTest {
     @Test
     void takesABatchOnlyAfterTheOneBeforeItEvenIfThatIsInFlight() {
         var _ = propose(YOUNG, 0, 0);
-        assertRefused(YOUNG, 0, 20, Refusal.GAP);
+        assertRejected(YOUNG, 0, 20, Refusal.GAP);
         var _ = propose(YOUNG, 0, 10);
         assertThat(proposals).hasSize(2);
     }
@@ -85,11 +86,11 @@ final class SequencesTest {
     }
 
     @Test
-    void leavesAGapWhereRaftHasRefusedABatch() {
+    void leavesAGapWhereRaftHasRejectedABatch() {
         var _ = propose(YOUNG, 0, 0);
         proposals.getFirst().completeExceptionally(new LogUnavailableException("overloaded"));
 
-        assertRefused(YOUNG, 0, 10, Refusal.FORGOTTEN);
+        assertRejected(YOUNG, 0, 10, Refusal.FORGOTTEN);
         assertThat(propose(YOUNG, 0, 0)).isNotDone();
     }
 
@@ -101,7 +102,7 @@ final class SequencesTest {
         assertThat(proposals).hasSize(1);
 
         term++;
-        assertRefused(YOUNG, 0, 10, Refusal.FORGOTTEN);
+        assertRejected(YOUNG, 0, 10, Refusal.FORGOTTEN);
         assertThat(propose(YOUNG, 0, 0)).isNotDone();
     }
 
@@ -114,28 +115,28 @@ final class SequencesTest {
     @Test
     void beginsEachEpochAtZeroAndEndsTheOneBefore() {
         applied(YOUNG, 0, 0, 0);
-        assertRefused(YOUNG, 1, 10, Refusal.GAP);
+        assertRejected(YOUNG, 1, 10, Refusal.GAP);
         var _ = propose(YOUNG, 1, 0);
-        assertRefused(YOUNG, 0, 10, Refusal.OLD_EPOCH);
-        assertRefused(YOUNG, 0, 0, Refusal.OLD_EPOCH);
+        assertRejected(YOUNG, 0, 10, Refusal.OLD_EPOCH);
+        assertRejected(YOUNG, 0, 0, Refusal.OLD_EPOCH);
     }
 
     @Test
     void letsAnUnknownProducerBeginAnywhere() {
         assertThat(propose(YOUNG - (2L << Sequences.TIME_SHIFT), 0, 10)).isNotDone();
         assertThat(propose(YOUNG, 3, 10)).isNotDone();
-        assertRefused(YOUNG, 3, 30, Refusal.GAP);
+        assertRejected(YOUNG, 3, 30, Refusal.GAP);
     }
 
     @Test
     void afterAnElectionAnUnknownProducerBeginsWithTheBatchThatItRetriesFirst() {
         term++;
-        assertRefused(YOUNG, 0, 20, Refusal.FORGOTTEN);
-        assertRefused(YOUNG, 0, 30, Refusal.FORGOTTEN);
+        assertRejected(YOUNG, 0, 20, Refusal.FORGOTTEN);
+        assertRejected(YOUNG, 0, 30, Refusal.FORGOTTEN);
 
         assertThat(propose(YOUNG, 0, 10)).isNotDone();
         proposals.getLast().completeExceptionally(new LogUnavailableException("overloaded"));
-        assertRefused(YOUNG, 0, 20, Refusal.FORGOTTEN);
+        assertRejected(YOUNG, 0, 20, Refusal.FORGOTTEN);
 
         assertThat(propose(YOUNG, 0, 20)).as("the producer has given up 10").isNotDone();
     }
@@ -148,9 +149,9 @@ final class SequencesTest {
         othersWrite(200_000);
         assertThat(sequences.bytes(millis)).isLessThanOrEqualTo(200_005 * 64);
 
-        reload(LOG);
+        reload(PARTITION);
 
-        assertRefused(YOUNG, 0, 10, Refusal.GAP);
+        assertRejected(YOUNG, 0, 10, Refusal.GAP);
         assertThat(propose(YOUNG, 0, 20)).isCompletedWithValue(new OffsetRange(20, 30));
         assertThat(propose(YOUNG, 0, 60)).isCompletedWithValue(new OffsetRange(60, 70));
         assertThat(propose(YOUNG + 1, 0, 0)).isCompletedWithValue(new OffsetRange(110, 120));
@@ -163,10 +164,10 @@ final class SequencesTest {
         }
     }
 
-    private void reload(LogState log) throws IOException {
+    private void reload(LogState partition) throws IOException {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         sequences.writeTo(new DataOutputStream(written));
-        sequences = new Sequences(log);
+        sequences = new Sequences(partition);
         sequences.readFrom(new DataInputStream(new ByteArrayInputStream(written.toByteArray())));
     }
 
@@ -179,12 +180,12 @@ final class SequencesTest {
 
         millis += DAY / 12;
         sequences.expire(millis);
-        reload(LOG);
+        reload(PARTITION);
 
         term++;
         assertThat(propose(YOUNG, 0, 500)).isNotDone();
-        assertRefused(YOUNG, 0, 520, Refusal.GAP);
-        assertRefused(YOUNG + 1, 0, 10, Refusal.FORGOTTEN);
+        assertRejected(YOUNG, 0, 520, Refusal.GAP);
+        assertRejected(YOUNG + 1, 0, 10, Refusal.FORGOTTEN);
     }
 
     @Test
@@ -202,17 +203,17 @@ final class SequencesTest {
     void letsEachProducerSkipWhatARecoveryHasLostButOnlyOnce() throws IOException {
         applied(YOUNG, 0, 0, 0);
         Recovery recovery = Recovery.newBuilder().setEpoch(900).setEnd(10).setMillis(5000).build();
-        reload(LOG.toBuilder().addRecoveries(recovery).build());
+        reload(PARTITION.toBuilder().addRecoveries(recovery).build());
 
         term = 900;
         assertThat(propose(YOUNG + 1, 0, 30)).isNotDone();
-        assertRefused(6000L << Sequences.TIME_SHIFT, 0, 30, Refusal.FORGOTTEN);
+        assertRejected(6000L << Sequences.TIME_SHIFT, 0, 30, Refusal.FORGOTTEN);
         assertThat(propose(YOUNG, 0, 200)).isNotDone();
         proposals.getLast().completeExceptionally(new LogUnavailableException("overloaded"));
-        assertRefused(YOUNG, 0, 210, Refusal.GAP);
+        assertRejected(YOUNG, 0, 210, Refusal.GAP);
         assertThat(propose(YOUNG, 0, 200)).isNotDone();
         applied(YOUNG, 0, 200, 10);
-        assertRefused(YOUNG, 0, 300, Refusal.GAP);
+        assertRejected(YOUNG, 0, 300, Refusal.GAP);
     }
 
     @Test
@@ -242,10 +243,10 @@ final class SequencesTest {
                                         + "00000000000000460000000000000050");
         assertThat(written.toByteArray()).isEqualTo(stored);
 
-        sequences = new Sequences(LOG);
+        sequences = new Sequences(PARTITION);
         sequences.readLatestFrom(new DataInputStream(new ByteArrayInputStream(stored)));
         sequences.expire(100 * DAY); // it has no times, so its day begins now
         assertThat(propose(7, 1, 20)).isCompletedWithValue(new OffsetRange(70, 80));
-        assertRefused(7, 1, 40, Refusal.GAP);
+        assertRejected(7, 1, 40, Refusal.GAP);
     }
 }

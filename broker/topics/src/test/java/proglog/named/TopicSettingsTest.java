@@ -89,34 +89,37 @@ final class TopicSettingsTest {
 
     @Test
     void followsARetentionThatAnEarlierVersionHasChanged() {
-        LogState log = with(Map.of("retention.ms", "7")).log();
+        LogState partition = with(Map.of("retention.ms", "7")).partition();
         var changed =
-                new TopicSettings(log.toBuilder().setRetainMillis(0).setRetainBytes(9).build());
+                new TopicSettings(
+                        partition.toBuilder().setRetainMillis(0).setRetainBytes(9).build());
 
-        assertThat(log.getRetainMillis()).isEqualTo(7);
+        assertThat(partition.getRetainMillis()).isEqualTo(7);
         assertThat(changed.chosen(USUAL))
                 .isEqualTo(Map.of("retention.ms", "-1", "retention.bytes", "9"));
-        assertThat(changed.changed(Map::clear, USUAL).log()).isEqualTo(USUAL);
+        assertThat(changed.changed(Map::clear, USUAL).partition()).isEqualTo(USUAL);
     }
 
     @Test
     void trustsANodeThatIsDownOnlyOnceTheClusterHasUsedTheFormat() {
-        LogState log = with(Map.of("cleanup.policy", "compact")).log();
+        LogState partition = with(Map.of("cleanup.policy", "compact")).partition();
         CatalogueState fresh = CatalogueState.getDefaultInstance();
-        CatalogueState used = Catalogue.after(fresh, Change.newBuilder().addPut(log).build(), 1);
+        CatalogueState used =
+                Catalogue.after(fresh, Change.newBuilder().addPut(partition).build(), 1);
 
-        LogFormat.require(LogFormat.SETTINGS, "a", Optional.empty(), used);
-        assertThatThrownBy(
-                        () -> LogFormat.require(LogFormat.SETTINGS, "a", Optional.empty(), fresh))
+        ClusterFormat.require(ClusterFormat.SETTINGS, "a", Optional.empty(), used);
+        assertThatThrownBy(() ->
+                        ClusterFormat.require(ClusterFormat.SETTINGS, "a", Optional.empty(), fresh))
                 .hasMessageContaining("must be up");
-        assertThatThrownBy(() -> LogFormat.require(LogFormat.SETTINGS, "a", Optional.of(1), used))
+        assertThatThrownBy(() ->
+                        ClusterFormat.require(ClusterFormat.SETTINGS, "a", Optional.of(1), used))
                 .hasMessageContaining("earlier version");
     }
 
     @Test
-    void aRecoveredLogKeepsThem() {
-        LogState log = with(Map.of("cleanup.policy", "compact")).log();
+    void aRecoveredPartitionKeepsThem() {
+        LogState partition = with(Map.of("cleanup.policy", "compact")).partition();
 
-        assertThat(new TopicSettings(Catalogue.seeded(log, "a")).compacts()).isTrue();
+        assertThat(new TopicSettings(Catalogue.seeded(partition, "a")).compacts()).isTrue();
     }
 }

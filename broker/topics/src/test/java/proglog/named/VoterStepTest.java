@@ -15,10 +15,11 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 
-/// The order in which a leader changes the voters of a log that starts on the nodes a, b and c.
+/// The order in which a leader changes the voters of a partition that starts on the nodes a, b and
+/// c.
 final class VoterStepTest {
 
-    private final LogState.Builder log = LogState.newBuilder();
+    private final LogState.Builder partition = LogState.newBuilder();
     private final List<ClusterNode> voters = new ArrayList<>();
     private final Set<String> down = new HashSet<>();
 
@@ -27,7 +28,7 @@ final class VoterStepTest {
     }
 
     private void addVoter(String name) {
-        log.addCopiesBuilder().setNode(name).setPhase(Phase.PHASE_VOTER).setTicket(1);
+        partition.addCopiesBuilder().setNode(name).setPhase(Phase.PHASE_VOTER).setTicket(1);
         voters.add(node(name));
     }
 
@@ -39,12 +40,13 @@ final class VoterStepTest {
         NodeReport open =
                 NodeReport.newBuilder()
                         .putCopies(
-                                Assignments.group(log.build()),
+                                Assignments.group(partition.build()),
                                 CopyReport.newBuilder().setIsOpen(true).build())
                         .build();
         var replicas =
                 new ReplicaSet(
-                        log.build(), name -> Optional.of(open).filter(_ -> !down.contains(name)));
+                        partition.build(),
+                        name -> Optional.of(open).filter(_ -> !down.contains(name)));
         return VoterStep.next(
                 replicas, voters, name -> Optional.of(node(name)), name -> !down.contains(name));
     }
@@ -52,8 +54,9 @@ final class VoterStepTest {
     @Test
     void aMoveAdmitsAndAddsTheNewReplicaBeforeItRemovesTheOldOne() {
         assertThat(next()).isEmpty();
-        log.getCopiesBuilder(2).setIsLeaving(true);
-        CopyState.Builder added = log.addCopiesBuilder().setNode("d").setPhase(Phase.PHASE_FENCED);
+        partition.getCopiesBuilder(2).setIsLeaving(true);
+        CopyState.Builder added =
+                partition.addCopiesBuilder().setNode("d").setPhase(Phase.PHASE_FENCED);
         assertThat(next()).isEmpty();
 
         added.setTicket(7);
@@ -67,7 +70,8 @@ final class VoterStepTest {
 
     @Test
     void waitsForAJoiningReplicaThatIsDownUntilItsMoveIsWithdrawn() {
-        CopyState.Builder added = log.addCopiesBuilder().setNode("d").setPhase(Phase.PHASE_JOINING);
+        CopyState.Builder added =
+                partition.addCopiesBuilder().setNode("d").setPhase(Phase.PHASE_JOINING);
         down.add("d");
         assertThat(next()).isEmpty();
 
@@ -78,7 +82,7 @@ final class VoterStepTest {
     @Test
     void aRebalanceKeepsAReplicaUntilThreeOthersAreInSync() {
         addVoter("d");
-        log.getCopiesBuilder(2).setIsLeaving(true).setAwaitsSync(true);
+        partition.getCopiesBuilder(2).setIsLeaving(true).setAwaitsSync(true);
         down.add("d");
         assertThat(next()).isEmpty();
 
@@ -92,14 +96,14 @@ final class VoterStepTest {
     void addsAVoterAgainUntilItsFormerAddressIsGone() {
         voters.add(new ClusterNode("b", "former:1", "former:2"));
 
-        assertThat(next()).contains(new VoterStep.Add(log.getCopies(1), node("b")));
+        assertThat(next()).contains(new VoterStep.Add(partition.getCopies(1), node("b")));
     }
 
     @Test
     void removesADeadVoterFirstAndNoVoterThatTheMajorityNeeds() {
         List.of("d", "e").forEach(this::addVoter);
-        log.getCopiesBuilder(0).setIsLeaving(true);
-        log.getCopiesBuilder(1).setIsLeaving(true);
+        partition.getCopiesBuilder(0).setIsLeaving(true);
+        partition.getCopiesBuilder(1).setIsLeaving(true);
         down.add("b");
         assertThat(next()).contains(new VoterStep.Remove("b"));
 

@@ -6,14 +6,14 @@ import proglog.CorruptLogException;
 import proglog.consensus.BatchView;
 import proglog.named.v1.CatalogueState;
 
-/// The formats of named logs. A node reports the newest that it reads, and no leader writes a
+/// The formats of partitions. A node reports the newest that it reads, and no leader writes a
 /// format before all nodes read it. Format 0 has only envelopes.
-final class LogFormat {
+final class ClusterFormat {
 
     /// A [KafkaBatch] is stored as it was sent.
     static final int KAFKA_BATCHES = 1;
 
-    /// A log has settings, and may be compacted or trimmed.
+    /// A partition has settings, and may be compacted or trimmed.
     static final int SETTINGS = 2;
 
     /// A leader trims the records that have expired. Nodes of the format before read those trims.
@@ -25,7 +25,7 @@ final class LogFormat {
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";
 
-    private LogFormat() {}
+    private ClusterFormat() {}
 
     /// Whether a replica has failed with `problem` because a later version wrote its files.
     static boolean isTooNew(String problem) {

@@ -10,30 +10,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.named.v1.LogState;
 
-final class LogNamesTest {
+final class PartitionNamesTest {
 
     @ParameterizedTest
     @CsvSource({"orders, 0", "orders:1, 1", "orders:9999, 9999"})
-    void namesAPartitionAfterItsTopic(String log, int partition) {
-        LogNames.require(log);
+    void namesAPartitionAfterItsTopic(String name, int partition) {
+        PartitionNames.require(name);
 
-        assertThat(LogNames.of("orders", partition)).isEqualTo(log);
-        assertThat(LogNames.partition(log)).isEqualTo(partition);
-        assertThat(LogNames.object(log)).isEqualTo("logs/orders");
+        assertThat(PartitionNames.of("orders", partition)).isEqualTo(name);
+        assertThat(PartitionNames.index(name)).isEqualTo(partition);
+        assertThat(PartitionNames.object(name)).isEqualTo("logs/orders");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "..", "a/b", "orders:0", "orders:01", "orders:10000"})
     void rejectsOtherNames(String name) {
-        assertThatThrownBy(() -> LogNames.require(name))
+        assertThatThrownBy(() -> PartitionNames.require(name))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void findsThePartitionsOfATopicUpToTheFirstGap() {
-        LogState log = LogState.getDefaultInstance();
+        LogState partition = LogState.getDefaultInstance();
 
-        assertThat(LogNames.partitions("a", Map.of("a", log, "a:1", log, "a:3", log, "b", log)))
+        assertThat(
+                        PartitionNames.partitions(
+                                "a",
+                                Map.of(
+                                        "a", partition, "a:1", partition, "a:3", partition, "b",
+                                        partition)))
                 .hasSize(2);
     }
 }

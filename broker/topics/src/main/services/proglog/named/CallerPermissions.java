@@ -10,9 +10,9 @@ import proglog.security.LogText;
 import proglog.security.Subject;
 
 /// Checks the permissions that a call needs besides the one that the port has checked.
-record CallerRights(Authorizer rules, Subject caller) {
+record CallerPermissions(Authorizer rules, Subject caller) {
 
-    /// A caller with one of these permissions on a log sees that the log exists.
+    /// A caller with one of these permissions on a partition sees that the partition exists.
     static final List<Action> SEEING = List.of(Action.CONSUME, Action.PRODUCE, Action.MANAGE);
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");

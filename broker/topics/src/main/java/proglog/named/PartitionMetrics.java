@@ -14,19 +14,19 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
 
-/// The metrics of named logs, and of the consumers of all logs, measured when they are read. They
+/// The metrics of partitions, and of the consumers of all logs, measured when they are read. They
 /// have names of their own, so that a sum over a series of the default log stays what it was.
 /// Thread-safe.
-final class LogMetrics {
+final class PartitionMetrics {
 
-    private static final AttributeKey<String> LOG = AttributeKey.stringKey("proglog.log");
+    private static final AttributeKey<String> PARTITION = AttributeKey.stringKey("proglog.log");
     private static final AttributeKey<String> CONSUMER = AttributeKey.stringKey("proglog.consumer");
     private static final String DEFAULT_LOG = "(default)";
-    private static final int MAX_CONSUMERS = 20; // of a log: those that lag most
+    private static final int MAX_CONSUMERS = 20; // of a partition: those that lag most
 
     private final Routes routes;
     private final ReplicatedLog defaultLog;
-    private final ObservableLongMeasurement copies;
+    private final ObservableLongMeasurement replicas;
     private final ObservableLongMeasurement limit;
     private final ObservableLongMeasurement hasLeader;
     private final ObservableLongMeasurement missing;
@@ -40,10 +40,10 @@ final class LogMetrics {
     private final ObservableLongMeasurement behind;
     private final Traffic.Shown traffic;
 
-    private LogMetrics(Meter meter, Routes routes, ReplicatedLog defaultLog) {
+    private PartitionMetrics(Meter meter, Routes routes, ReplicatedLog defaultLog) {
         this.routes = routes;
         this.defaultLog = defaultLog;
-        copies = gauge(meter, "logs.copies", "{copy}", "Replicas of named logs on this node");
+        replicas = gauge(meter, "logs.copies", "{copy}", "Replicas of partitions on this node");
         limit = gauge(meter, "logs.copies.limit", "{copy}", "The setting max-log-copies");
         hasLeader = gauge(meter, "logs.has.leader", "{log}", "1 if this node knows of a leader");
         missing =
@@ -52,7 +52,7 @@ final class LogMetrics {
                         "logs.copies.missing",
                         "{copy}",
                         "How many more replicas should be in sync");
-        leading = gauge(meter, "logs.leading", "{log}", "1 while this node leads the log");
+        leading = gauge(meter, "logs.leading", "{log}", "1 while this node leads the partition");
         first = gauge(meter, "logs.offset.first", "{offset}", "Lowest offset that can be read");
         next = gauge(meter, "logs.offset.next", "{offset}", "Offset of the next record");
         size = gauge(meter, "logs.store.size", "By", "Size of the segments on the disk");
@@ -63,7 +63,7 @@ final class LogMetrics {
                         "{offset}",
                         "The position that a consumer has saved");
         lag = gauge(meter, "consumer.lag", "{record}", "Records after the position of a consumer");
-        term = gauge(meter, "logs.term", "{term}", "The latest term of the log on this node");
+        term = gauge(meter, "logs.term", "{term}", "The latest term of the partition on this node");
         behind =
                 gauge(
                         meter,
@@ -85,10 +85,10 @@ final class LogMetrics {
 
     /// Adds the metrics to `meter`, until the result is closed.
     static BatchCallback show(Meter meter, Routes routes, ReplicatedLog defaultLog) {
-        LogMetrics all = new LogMetrics(meter, routes, defaultLog);
+        PartitionMetrics all = new PartitionMetrics(meter, routes, defaultLog);
         return meter.batchCallback(
                 all::measure,
-                all.copies,
+                all.replicas,
                 all.limit,
                 all.hasLeader,
                 all.missing,
@@ -111,8 +111,8 @@ final class LogMetrics {
     private void measure() {
         ReplicaContext node = routes.node();
         CatalogueState all = node.catalogue().state();
-        copies.record(node.placement(all).copies(node.name()));
-        limit.record(node.maxCopies());
+        replicas.record(node.placement(all).replicasOn(node.name()));
+        limit.record(node.maxReplicas());
         measureConsumers(DEFAULT_LOG, defaultLog);
         if (!routes.reconciler().isCurrent()) {
             return;
@@ -121,40 +121,46 @@ final class LogMetrics {
         new Topics(routes)
                 .ledGroups()
                 .ifPresent(groups ->
-                        all.getLogsMap().values().forEach(log -> measureGroups(log, groups)));
+                        all.getLogsMap()
+                                .values()
+                                .forEach(partition -> measureGroups(partition, groups)));
     }
 
     // Uses the reports, and so excludes what retention has deleted.
-    private void measureGroups(LogState log, GroupStore groups) {
-        log.getCopiesList().stream()
-                .flatMap(copy -> routes.node().reports().open(log, copy.getNode()).stream())
+    private void measureGroups(LogState partition, GroupStore groups) {
+        partition.getCopiesList().stream()
+                .flatMap(replica ->
+                        routes.node().reports().open(partition, replica.getNode()).stream())
                 .mapToLong(CopyReport::getNext)
                 .max()
                 .ifPresent(end ->
-                        record(log.getName(), groups.positions(log), new OffsetRange(0, end)));
+                        record(
+                                partition.getName(),
+                                groups.positions(partition),
+                                new OffsetRange(0, end)));
     }
 
-    private void measure(LogState log) {
-        Attributes name = Attributes.of(LOG, log.getName());
-        hasLeader.record(routes.leader(log).isPresent() ? 1 : 0, name);
-        missing.record(routes.node().reports().replicas(log).missing(), name);
+    private void measure(LogState partition) {
+        Attributes name = Attributes.of(PARTITION, partition.getName());
+        hasLeader.record(routes.leader(partition).isPresent() ? 1 : 0, name);
+        missing.record(routes.node().reports().replicas(partition).missing(), name);
         routes.reconciler()
-                .open(log)
-                .ifPresent(copy -> {
-                    CopyReport report = copy.report(true);
+                .open(partition)
+                .ifPresent(replica -> {
+                    CopyReport report = replica.report(true);
                     leading.record(report.getLeads() ? 1 : 0, name);
                     first.record(report.getFirst(), name);
                     next.record(report.getNext(), name);
                     size.record(report.getBytes(), name);
                     term.record(report.getTerm(), name);
-                    traffic.record(copy.partition().traffic(), name);
+                    traffic.record(replica.partition().traffic(), name);
                     if (report.getLeads()) {
                         behind.record(
-                                copy.log().consensus().stats().lag().values().stream()
+                                replica.log().consensus().stats().lag().values().stream()
                                         .reduce(0L, Math::max),
                                 name);
                     }
-                    measureConsumers(log.getName(), copy.log());
+                    measureConsumers(partition.getName(), replica.log());
                 });
     }
 
@@ -166,18 +172,19 @@ final class LogMetrics {
         try {
             record(name, log.positions().applied(), log.offsets());
         } catch (CommitLogException _) {
-            // the log is closed
+            // the replica is closed
         }
     }
 
-    private void record(String log, Map<String, Long> positions, OffsetRange there) {
+    private void record(String partition, Map<String, Long> positions, OffsetRange there) {
         positions.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .limit(MAX_CONSUMERS)
                 .forEach(one -> {
                     // A client has chosen the name, and the page may be read in a terminal.
                     Attributes consumer =
-                            Attributes.of(LOG, log, CONSUMER, VisibleText.line(one.getKey()));
+                            Attributes.of(
+                                    PARTITION, partition, CONSUMER, VisibleText.line(one.getKey()));
                     position.record(one.getValue(), consumer);
                     lag.record(
                             there.next() - Math.clamp(one.getValue(), there.first(), there.next()),

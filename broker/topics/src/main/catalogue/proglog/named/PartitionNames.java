@@ -1,0 +1,76 @@
+package proglog.named;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import proglog.named.v1.LogState;
+import proglog.security.Authorizer;
+import proglog.security.LogText;
+
+/// The names of partitions. The first partition of the topic `orders` is called `orders`; the
+/// further ones are `orders:1`, `orders:2`, and so on, without a gap.
+final class PartitionNames {
+
+    /// The partition in which consumer groups are stored. It is not a topic.
+    static final String GROUPS = "kafka:groups";
+
+    /// The number of partitions that can be named.
+    static final int MAX_PARTITIONS = 10_000;
+
+    private static final Pattern TOPIC = Pattern.compile("(?!\\.\\.?$)[-A-Za-z0-9._]{1,249}");
+    private static final Pattern PARTITION = Pattern.compile("([^:]+):([1-9]\\d{0,3})");
+
+    /// Orders partitions by topic, and `orders:2` before `orders:10`.
+    static final Comparator<String> ORDER =
+            Comparator.comparing(PartitionNames::topic).thenComparingInt(PartitionNames::index);
+
+    private PartitionNames() {}
+
+    static boolean isTopic(String name) {
+        return TOPIC.matcher(name).matches();
+    }
+
+    static void require(String name) {
+        if (!isTopic(topic(name)) && !name.equals(GROUPS)) {
+            throw new IllegalArgumentException(
+                    ("'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens"
+                                    + " and underscores")
+                            .formatted(LogText.of(name)));
+        }
+    }
+
+    /// The topic of which `name` is a partition.
+    static String topic(String name) {
+        Matcher further = PARTITION.matcher(name);
+        return further.matches() ? further.group(1) : name;
+    }
+
+    /// The object of `name` in the ACL.
+    static String object(String name) {
+        return name.equals(GROUPS) ? Authorizer.GROUPS + "*" : Authorizer.LOGS + topic(name);
+    }
+
+    /// The index of the partition `name` in its topic.
+    static int index(String name) {
+        Matcher further = PARTITION.matcher(name);
+        return further.matches() ? Integer.parseInt(further.group(2)) : 0;
+    }
+
+    static String of(String topic, int index) {
+        return index == 0 ? topic : topic + ":" + index;
+    }
+
+    /// The partitions of `topic` among `partitions`, in order.
+    static List<LogState> partitions(String topic, Map<String, LogState> partitions) {
+        List<LogState> found = new ArrayList<>();
+        for (LogState partition = partitions.get(topic);
+                partition != null;
+                partition = partitions.get(of(topic, found.size()))) {
+            found.add(partition);
+        }
+        return found;
+    }
+}
