@@ -20,7 +20,7 @@
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.Main</pit.excludedClasses>
     <pit.score>85</pit.score>
-    <pit.excludedTests>*NodeOverTlsTest,*PythonClientTest,*HostileCallsTest,*RawPeersTest</pit.excludedTests>
+    <pit.excludedTests>*NodeOverTlsTest,*HostileCallsTest,*RawPeersTest</pit.excludedTests>
   </properties>
 
   <dependencies>

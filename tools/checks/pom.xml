@@ -228,9 +228,7 @@
                 <dependency>dev.proglog:ch05-security</dependency>
                 <dependency>dev.proglog:ch06-observability</dependency>
                 <dependency>dev.proglog:ch07-discovery</dependency>
-                <dependency>dev.proglog:ch09-loadbalance</dependency>
                 <dependency>dev.proglog:ch10-deploy</dependency>
-                <dependency>dev.proglog:proglog-test</dependency>
                 <dependency>org.testcontainers:testcontainers</dependency>
                 <dependency>dev.proglog:example-one-value</dependency>
                 <dependency>dev.proglog:example-graft</dependency>

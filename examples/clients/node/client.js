@@ -1,33 +1,36 @@
-// Appends a record, and prints all records.
+// Appends a record to partition 0 of the topic "greetings", and prints all records of that partition.
 //
-//   node client.js <server> <directory of the certificates> <directory of the protos>
+//   node client.js <server> <directory of the certificates> <directory of protos>...
 const fs = require('node:fs');
 const path = require('node:path');
 const grpc = require('@grpc/grpc-js');
 const loader = require('@grpc/proto-loader');
 
-const [server, certificates, protos] = process.argv.slice(2);
+const [server, certificates, ...protos] = process.argv.slice(2);
 const read = (file) => fs.readFileSync(path.join(certificates, file));
 
-const proto = loader.loadSync('log/v1/log.proto', {
-  includeDirs: [protos],
+const proto = loader.loadSync('logs/v1/logs.proto', {
+  includeDirs: protos,
   longs: Number,
   defaults: true, // the offset 0 is not sent
 });
-const { Log } = grpc.loadPackageDefinition(proto).log.v1;
-const log = new Log(
+const { Logs } = grpc.loadPackageDefinition(proto).logs.v1;
+const logs = new Logs(
   server,
   grpc.credentials.createSsl(read('ca.pem'), read('root-key.pem'), read('root.pem')),
 );
 
-log.produce({ record: { value: Buffer.from('hello from Node') } }, (error, appended) => {
+const partition = new grpc.Metadata();
+partition.set('proglog-log', 'greetings'); // partition 1 would be 'greetings:1'
+
+logs.produce({ record: { value: Buffer.from('hello from Node') } }, partition, (error, appended) => {
   if (error) throw error;
-  const records = log.consumeStream({ offset: 0 });
+  const records = logs.consumeStream({ offset: 0 }, partition);
   records.on('data', ({ record }) => {
     console.log(record.offset, record.value.toString());
     if (record.offset === appended.offset) {
       records.cancel(); // it would wait for the next one
-      log.close();
+      logs.close();
     }
   });
   records.on('error', (end) => {

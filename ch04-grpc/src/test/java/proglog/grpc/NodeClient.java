@@ -67,14 +67,6 @@ public final class NodeClient {
         return lines.stream().skip(1).filter(line -> !line.startsWith("ok ")).toList();
     }
 
-    /// Runs another program with the same libraries, and returns what it prints.
-    public String run(Path program, String... arguments) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of("node", program.toAbsolutePath().toString()));
-        command.addAll(Arrays.asList(arguments));
-        return run(CHECK_SECONDS, command);
-    }
-
     private static void require(String... programs) {
         for (String program : programs) {
             if (!isInstalled(program)) {
@@ -96,8 +88,6 @@ public final class NodeClient {
         Path printed = folder.resolve(command.getFirst() + ".out");
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().put("NODE_NO_WARNINGS", "1"); // of an IP address as a TLS host name
-        builder.environment()
-                .put("NODE_PATH", folder.resolve("node_modules").toAbsolutePath().toString());
         Process program =
                 builder.redirectErrorStream(true).redirectOutput(printed.toFile()).start();
         if (!program.waitFor(seconds, TimeUnit.SECONDS)) {

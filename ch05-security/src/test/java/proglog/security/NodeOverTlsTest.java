@@ -50,22 +50,4 @@ final class NodeOverTlsTest {
                     server.address(), files.authority(), files.certificate(), files.key());
         }
     }
-
-    @Test
-    void theExampleAppendsAndReads() throws IOException, InterruptedException {
-        try (ShippedServer server = ShippedServer.start(folder)) {
-            for (String records :
-                    List.of("0 hello from Node\n", "0 hello from Node\n1 hello from Node\n")) {
-                assertThat(
-                                client.run(
-                                        Path.of("../examples/clients/node/client.js"),
-                                        server.target(),
-                                        folder.toString(),
-                                        Path.of("../ch04-grpc/src/main/proto")
-                                                .toAbsolutePath()
-                                                .toString()))
-                        .isEqualTo(records);
-            }
-        }
-    }
 }

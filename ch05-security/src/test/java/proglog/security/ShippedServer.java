@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import proglog.HostPort;
 import proglog.InMemoryLog;
 import proglog.grpc.LogServer;
 import proglog.grpc.LogService;
@@ -38,11 +37,6 @@ final class ShippedServer implements AutoCloseable {
 
     InetSocketAddress address() {
         return server.address();
-    }
-
-    /// The address as host:port.
-    String target() {
-        return HostPort.of(address()).toString();
     }
 
     @Override

@@ -70,6 +70,7 @@ final class ClientLibraryTest {
                                 .isDirectoryContaining("glob:**-javadoc.jar"));
 
         proglog("up", "1");
+        proglog("topic", "create", "greetings");
         assertThat(run(program)).isEqualTo("0 hello from Java\n");
         assertThat(run(program))
                 .as("goes on after what it has read")

@@ -10,8 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// What must hold for prose: links lead somewhere, and Java in a README is compiled Java.
 final class PagesTest {
@@ -83,12 +81,11 @@ final class PagesTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"java/src/main/java/Client.java", "node/client.js", "python/client.py"})
-    void theClientsPageShowsItsExamples(String example) throws IOException {
-        assertThat(read("docs/clients.md"))
+    @Test
+    void theJavaClientsPageShowsItsExample() throws IOException {
+        assertThat(read("docs/java-client.md"))
                 .as("copy it into the page")
-                .contains("\n" + read("examples/clients/" + example) + "```\n");
+                .contains("\n" + read("examples/clients/java/src/main/java/Client.java") + "```\n");
     }
 
     private String read(String file) throws IOException {

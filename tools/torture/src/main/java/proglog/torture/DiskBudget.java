@@ -32,8 +32,8 @@ record DiskBudget(long retainBytes) {
         return isLimited() ? retainBytes / 4 : MEBIBYTE / 4;
     }
 
-    /// The most that the files of a healthy node may have: the bound of docs/operating.md under
-    /// load, with one backup or snapshot on its way.
+    /// The most that the files of a healthy node may have: the bound of docs/development/engines.md
+    /// under load, with one backup or snapshot on its way.
     long maxBytes() {
         return isLimited() ? 5 * retainBytes / 2 + 4 * MEBIBYTE : Long.MAX_VALUE;
     }
