@@ -685,6 +685,12 @@
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
+          <configuration>
+            <!-- each subject's directory has one -->
+            <excludes>
+              <exclude>README.md</exclude>
+            </excludes>
+          </configuration>
           <executions>
             <execution>
               <goals>

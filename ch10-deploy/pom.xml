@@ -205,7 +205,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The command line has a directory for each subject. Each may use only those after it (SubjectsTest). -->
+      <!-- The command line has a directory for each subject: see src/main/cli/README.md. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -137,7 +137,7 @@
 
   <build>
     <plugins>
-      <!-- A directory for each subject. Each may use only those after it (SubjectsTest). -->
+      <!-- A directory for each subject: see ../README.md. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -68,7 +68,8 @@ export const groups = [
     pages: [
       ...['docs', 'docs/development'].flatMap((folder) => files(folder, /\.md$/)).filter((file) => !placed.has(file)),
       'ch08-consensus/engines/jraft/README.md',
-      'broker/topics/README.md',
+      'broker/README.md',
+      'ch10-deploy/src/main/cli/README.md',
       '.github/CONTRIBUTING.md',
       'tools/workbook/README.md',
       'ch10-deploy/THIRD-PARTY.md',

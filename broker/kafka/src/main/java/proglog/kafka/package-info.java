@@ -1,13 +1,13 @@
-/// Kafka's protocol in front of the named logs. A node opens a [KafkaPort].
+/// Kafka's protocol in front of the topics. A node opens a [KafkaPort].
 ///
 /// ## Design
 ///
-/// Each partition of a topic is a named log, and the log's Raft leader is the partition's leader.
-/// This module stores nothing itself: `proglog.named` replicates all durable state. Kafka's
-/// generated message classes decode the requests and encode the responses ([Wire]).
+/// Each partition is a Raft group, and that group's leader is the partition's leader. This module
+/// stores nothing itself: `proglog.named` replicates all durable state. Kafka's generated message
+/// classes decode the requests and encode the responses ([Wire]).
 ///
 /// ```text
-///   socket ─▶ FrameReader ─▶ Connection ─▶ Apis ─┬▶ ProduceApi, FetchApi, OffsetsApi ─▶ a log
+///   socket ─▶ FrameReader ─▶ Connection ─▶ Apis ─┬▶ ProduceApi, FetchApi, OffsetsApi ─▶ Partition
 ///             event loop     a virtual thread    ├▶ MetadataApi, TopicsApi, ConfigsApi ─▶ catalogue
 ///                                                └▶ GroupsApi, CommitsApi ─▶ Coordinator
 /// ```
@@ -23,10 +23,10 @@
 ///
 /// [ConsumerGroup] implements the classic group protocol without a thread, a clock or a disk, and
 /// [StaticMembers] adds restarts without a rebalance. The [Coordinator] runs all groups on the node
-/// that leads their log, and [GroupRoom] limits their memory. [AdminApis] serves admin tools.
+/// that leads their partition, and [GroupRoom] limits their memory. [AdminApis] serves admin tools.
 ///
-/// After a recovery, [OffsetsApi] tells consumers where the log was truncated, and the coordinator
-/// rebalances the groups that read it.
+/// After a recovery, [OffsetsApi] tells consumers where the partition was truncated, and the
+/// coordinator rebalances the groups that read it.
 ///
 /// With a users file, a [Login] precedes the [FrameReader] until the client's principal is known.
 ///

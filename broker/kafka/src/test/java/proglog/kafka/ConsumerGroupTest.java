@@ -235,7 +235,7 @@ final class ConsumerGroupTest {
             group.heartbeat("a", 1, now);
             pass(1000);
         }
-        assertThat(share).as("the answer to b, after a has not assigned in time").isDone();
+        assertThat(share).as("the response to b, after a has not assigned in time").isDone();
         assertThat(rejoin("b", "range").resultNow().leader()).isEqualTo("b");
     }
 

@@ -1,20 +1,19 @@
-/// Named logs: further logs in a cluster, each a Raft group with three replicas. A node starts with
-/// [NamedLogs].
+/// Topics, whose partitions are Raft groups of three replicas. A node starts with [NamedLogs].
 ///
 /// ## Design
 ///
-/// The [Catalogue] says which logs exist and where their replicas belong. It is replicated in the
-/// default log's group, and changed by compare-and-set. [Administration] changes it for clients,
-/// with the choices of [Placement].
+/// The [Catalogue] says which partitions exist and where their replicas belong. It is replicated in
+/// the default log's group, and changed by compare-and-set. [Administration] changes it for
+/// clients, with the choices of [Placement].
 ///
 /// Everything else makes the cluster match the catalogue. On each node one thread, the
-/// [Reconciler], checks all logs twice a second. A [ReplicaLifecycle] opens, closes and deletes
-/// this node's files of one log; a [Replica] is chapter 8's `ReplicatedLog` on a group of the
-/// node's network. The [VoterController] of the leader adds and removes voters.
+/// [Reconciler], checks all partitions twice a second. A [ReplicaLifecycle] opens, closes and
+/// deletes this node's files of one partition; a [Replica] is chapter 8's `ReplicatedLog` on a
+/// group of the node's network. The [VoterController] of the leader adds and removes voters.
 ///
 /// A replica may vote only while the random ticket in its directory is the one in the catalogue. A
 /// node that has lost the directory writes a new ticket and is fenced, as a new replica is, until
-/// the log's leader has removed the node from the Raft configuration:
+/// the partition's leader has removed the node from the Raft configuration:
 ///
 /// ```text
 ///   created ─▶ FOUNDER ─┐ files lost
@@ -31,7 +30,7 @@
 /// [Reassignments] keeps the replicas on the nodes that vote in the default log. On an operator's
 /// request, [Rebalance] moves them as a [BalancePlan] says.
 ///
-/// The deletion of a log is an entry of the default log, so a full disk must have room for that
+/// The deletion of a topic is an entry of the default log, so a full disk must have room for that
 /// entry: [DiskAdmission] rejects appends early, as [DiskSpace] says.
 ///
 /// [LogsService] receives the calls of clients. It routes them to the replica on this node, or to
@@ -39,11 +38,11 @@
 /// client goes through a [Partition], and a [BatchHeader] tells the leader what to check before it
 /// proposes a batch.
 ///
-/// [Topics] is the basis of Kafka's port: it maps logs to partitions by their [PartitionNames].
-/// What that port stores is kept here, so that every node can hold every replica: each log has a
-/// [ReplicaState] beside its records, and the [GroupStore] has a log of its own. The catalogue
-/// keeps the [History] of each log's recoveries, by which committed offsets and consumers are
-/// rewound.
+/// [Topics] is the basis of Kafka's port: it groups partitions into topics by their
+/// [PartitionNames]. What that port stores is kept here, so that every node can hold every replica:
+/// each partition has a [ReplicaState] beside its records, and the [GroupStore] has a partition of
+/// its own. The catalogue keeps the [History] of each partition's recoveries, by which committed
+/// offsets and consumers are rewound.
 ///
 /// A [Cleaner] compacts each replica by itself, and [VisibleRecords] joins the result with Raft's
 /// log.
@@ -51,7 +50,8 @@
 /// ## What it leaves out
 ///
 /// - Balancing by itself, or by load. An operator starts a rebalance, which counts replicas.
-/// - Shared syncs. Each log has its own files, so appends to many logs cost more than to one.
+/// - Shared syncs. Each partition has its own files, so appends to many partitions cost more than
+///   to one.
 /// - More than nine nodes. Every node votes on the catalogue, and asks every other for reports.
 /// - Opening a replica without a majority of all nodes: a node must know first that its catalogue
 ///   is current.

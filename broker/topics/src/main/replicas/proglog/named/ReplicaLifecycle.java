@@ -105,7 +105,8 @@ final class ReplicaLifecycle {
         if (isDue && isBusy.compareAndSet(false, true)) {
             // This is a platform thread, because a hung disk would block a virtual thread's
             // carrier.
-            lastStep = Optional.of(Thread.ofPlatform().daemon().name("log-copy").start(this::step));
+            lastStep =
+                    Optional.of(Thread.ofPlatform().daemon().name("log-replica").start(this::step));
         }
     }
 
@@ -313,7 +314,7 @@ final class ReplicaLifecycle {
         DiskMetrics.countDamage(node.telemetry().meter(), partition);
         logger.error(
                 "the files of partition '{}' are corrupt, and were set aside in {}; check the disk:"
-                    + " {}",
+                        + " {}",
                 partition.getName(),
                 files.aside(),
                 damage.getMessage());

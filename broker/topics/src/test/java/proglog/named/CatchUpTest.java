@@ -39,7 +39,7 @@ final class CatchUpTest {
         for (int i = 0; i < 100; i++) {
             look(0);
             pass(10);
-            barriers.getLast().completeExceptionally(new IllegalStateException("no answer"));
+            barriers.getLast().completeExceptionally(new IllegalStateException("no response"));
         }
 
         assertThat(replica.hasCaughtUp()).isFalse();

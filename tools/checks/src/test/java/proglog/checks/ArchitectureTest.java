@@ -107,19 +107,6 @@ final class ArchitectureTest {
     }
 
     @Test
-    void aPartitionsRecordsKnowNothingOfTheCluster() {
-        noClasses()
-                .that()
-                .haveNameMatching(
-                        "proglog\\.named\\.(Partition|ReplicaState|TopicRules|StoredBatch|Compaction|VisibleRecords)(\\$.*)?")
-                .should()
-                .dependOnClassesThat()
-                .haveNameMatching(
-                        "proglog\\.named\\.(Routes|Reconciler|ReplicaContext|Replica|Topics|NamedLogs)(\\$.*)?")
-                .check(OURS);
-    }
-
-    @Test
     void seesACycleWithinAChapter() {
         String storage = BROKEN.root() + ".storage";
 

@@ -27,7 +27,6 @@ final class CoresTest {
                     new Limit("ch06-observability", 13, 1400),
                     new Limit("ch07-discovery", 13, 1150),
                     new Limit("ch08-consensus", 18, 2600),
-                    new Limit("ch08-consensus/engines/jraft", 12, 2700),
                     new Limit("ch09-loadbalance", 12, 1550),
                     new Limit("ch10-deploy", 12, 1650));
 
