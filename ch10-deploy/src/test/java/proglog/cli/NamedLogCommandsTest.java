@@ -115,6 +115,12 @@ final class NamedLogCommandsTest {
         assertThat(status.exitCode()).isZero();
     }
 
+    @Test
+    void printsTheFormatOfTheCluster() {
+        assertThat(cli.run("status").printed().lines()).contains("format 3");
+        Background.until(() -> cli.run("servers").printed().lines().anyMatch("format 3"::equals));
+    }
+
     private TestCli.Result run(String input, String command) {
         return cli.run(new ByteArrayInputStream(input.getBytes(UTF_8)), command.split(" "));
     }

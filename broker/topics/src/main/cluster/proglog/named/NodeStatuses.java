@@ -250,6 +250,14 @@ final class NodeStatuses {
         return known;
     }
 
+    /// Like [#formats], with -1 for each node whose format is unknown.
+    Map<String, Integer> formatsOfAll() {
+        Map<String, Integer> all = new TreeMap<>(Map.of(self, ClusterFormat.OWN));
+        cluster.nodes()
+                .forEach(node -> all.putIfAbsent(node.name(), format(node.name()).orElse(-1)));
+        return all;
+    }
+
     /// The [ClusterFormat] that `node` has reported last, to this node or else to another one.
     Optional<Integer> format(String node) {
         return Optional.ofNullable(formats.get(node));

@@ -21,6 +21,7 @@ final class PartitionMetrics {
 
     private static final AttributeKey<String> PARTITION = AttributeKey.stringKey("proglog.log");
     private static final AttributeKey<String> CONSUMER = AttributeKey.stringKey("proglog.consumer");
+    private static final AttributeKey<String> NODE = AttributeKey.stringKey("proglog.node");
     private static final String DEFAULT_LOG = "(default)";
     private static final int MAX_CONSUMERS = 20; // of a partition: those that lag most
 
@@ -28,6 +29,7 @@ final class PartitionMetrics {
     private final ReplicatedLog defaultLog;
     private final ObservableLongMeasurement replicas;
     private final ObservableLongMeasurement limit;
+    private final ObservableLongMeasurement format;
     private final ObservableLongMeasurement hasLeader;
     private final ObservableLongMeasurement missing;
     private final ObservableLongMeasurement leading;
@@ -45,6 +47,7 @@ final class PartitionMetrics {
         this.defaultLog = defaultLog;
         replicas = gauge(meter, "logs.copies", "{copy}", "Replicas of partitions on this node");
         limit = gauge(meter, "logs.copies.limit", "{copy}", "The setting max-log-copies");
+        format = gauge(meter, "logs.format", "{format}", "The newest format that a node reads");
         hasLeader = gauge(meter, "logs.has.leader", "{log}", "1 if this node knows of a leader");
         missing =
                 gauge(
@@ -90,6 +93,7 @@ final class PartitionMetrics {
                 all::measure,
                 all.replicas,
                 all.limit,
+                all.format,
                 all.hasLeader,
                 all.missing,
                 all.leading,
@@ -113,6 +117,9 @@ final class PartitionMetrics {
         CatalogueState all = node.catalogue().state();
         replicas.record(node.placement(all).replicasOn(node.name()));
         limit.record(node.maxReplicas());
+        node.reports()
+                .formatsOfAll()
+                .forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
         measureConsumers(DEFAULT_LOG, defaultLog);
         if (!routes.reconciler().isCurrent()) {
             return;

@@ -234,6 +234,11 @@ final class Administration extends LogsGrpc.LogsImplBase {
         Calls.respond(
                 responses,
                 () -> {
+                    if (request.getOnlyFormats()) {
+                        return ListLogsResponse.newBuilder()
+                                .putAllFormats(node.reports().formatsOfAll())
+                                .build();
+                    }
                     Routes.Known known = known(request.getAcceptsStale());
                     Map<String, LogState> all = known.partitions();
                     Subject caller = Subject.current().orElse(PLAINTEXT);

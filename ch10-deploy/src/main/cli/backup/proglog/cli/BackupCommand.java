@@ -148,10 +148,6 @@ public final class BackupCommand extends ClientCommand {
                 && ((int) Files.getAttribute(file, "unix:mode") & FILE_TYPE) == PIPE;
     }
 
-    private PrintWriter err() {
-        return command.commandLine().getErr();
-    }
-
     private static int print(PrintWriter reader, String summary) {
         reader.println(summary);
         reader.flush();

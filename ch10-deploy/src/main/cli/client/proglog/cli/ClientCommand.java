@@ -55,6 +55,10 @@ abstract class ClientCommand implements Callable<Integer> {
         return spec.commandLine().getOut();
     }
 
+    PrintWriter err() {
+        return spec.commandLine().getErr();
+    }
+
     /// Waits for `what`, which `request` asks for. A failure says whether the work may go on, and
     /// if so, that the command `check` shows the result.
     static <T> T change(String what, String check, Supplier<T> request) {
@@ -105,6 +109,6 @@ abstract class ClientCommand implements Callable<Integer> {
 
     /// Tells the user something beside the result, on standard error.
     void note(String text) {
-        spec.commandLine().getErr().println("proglog: " + VisibleText.line(text));
+        err().println("proglog: " + VisibleText.line(text));
     }
 }

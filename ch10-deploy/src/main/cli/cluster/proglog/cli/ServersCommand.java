@@ -1,12 +1,18 @@
 package proglog.cli;
 
 import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import proglog.StandardOutput;
+import proglog.logs.v1.ListLogsRequest;
+import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogsGrpc;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.Server;
@@ -15,7 +21,9 @@ import proglog.v1.Server;
 @Command(
         name = "servers",
         mixinStandardHelpOptions = true,
-        description = "Lists the servers of a cluster, as known to one of them.",
+        description =
+                "Lists the servers of a cluster, as known to one of them. Standard error shows the"
+                    + " cluster's format, which is the newest that all its nodes read.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:listed",
@@ -31,6 +39,7 @@ import proglog.v1.Server;
 final class ServersCommand extends ClientCommand {
 
     private static final long TIMEOUT_SECONDS = 10;
+    private static final Duration FORMAT_TIMEOUT = Duration.ofSeconds(3);
 
     ServersCommand(CommandContext context) {
         super(context);
@@ -52,7 +61,26 @@ final class ServersCommand extends ClientCommand {
         }
         table.print(out());
         StandardOutput.requireWritten(out());
+        printFormat(channel(cluster));
         return ExitCode.OK;
+    }
+
+    // Scripts take each line of standard output for a node.
+    private void printFormat(Channel channel) {
+        var request = ListLogsRequest.newBuilder().setOnlyFormats(true).setAcceptsStale(true);
+        try {
+            ListLogsResponse response =
+                    LogsGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(FORMAT_TIMEOUT)
+                            .listLogs(request.build());
+            err().println(new NodeFormats(response.getFormatsMap()).line());
+        } catch (StatusRuntimeException failure) {
+            // A server without topics rejects the call in other ways, and has no format.
+            Status.Code code = failure.getStatus().getCode();
+            if (code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED) {
+                err().println("format unknown; the server did not respond in time");
+            }
+        }
     }
 
     static List<Server> servers(Channel channel) {

@@ -17,8 +17,12 @@ import java.util.regex.Pattern;
 /// @param values by name of the series
 /// @param lag on the leader: how many entries each node is behind
 /// @param logs the values of each named log, by name of the series
+/// @param formats the newest format that each node reads, as far as this node knows
 record NodeMetrics(
-        Map<String, Long> values, Map<String, Long> lag, Map<String, Map<String, Long>> logs) {
+        Map<String, Long> values,
+        Map<String, Long> lag,
+        Map<String, Map<String, Long>> logs,
+        Map<String, Integer> formats) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Pattern LINE =
@@ -30,6 +34,7 @@ record NodeMetrics(
         values = Map.copyOf(values);
         lag = Map.copyOf(lag);
         logs = Map.copyOf(logs);
+        formats = Map.copyOf(formats);
     }
 
     /// The current metrics of `node`; empty if it does not respond.
@@ -51,6 +56,7 @@ record NodeMetrics(
         Map<String, Long> values = new HashMap<>();
         Map<String, Long> lag = new HashMap<>();
         Map<String, Map<String, Long>> logs = new HashMap<>();
+        Map<String, Integer> formats = new HashMap<>();
         for (String line : page.split("\n")) {
             Matcher found = LINE.matcher(line);
             if (!found.matches()) {
@@ -62,17 +68,24 @@ record NodeMetrics(
             Matcher log = LOG.matcher(labels);
             if (found.group(1).equals("proglog_raft_lag") && node.find()) {
                 lag.put(node.group(1), value);
+            } else if (found.group(1).equals("proglog_logs_format") && node.find()) {
+                formats.put(node.group(1), (int) value);
             } else if (found.group(1).startsWith("proglog_logs_") && log.find()) {
                 logs.computeIfAbsent(log.group(1), _ -> new HashMap<>()).put(found.group(1), value);
             } else {
                 values.put(found.group(1), value);
             }
         }
-        return new NodeMetrics(values, lag, logs);
+        return new NodeMetrics(values, lag, logs, formats);
     }
 
     boolean leads() {
         return is("proglog_raft_leading");
+    }
+
+    /// Whether the node's version and engine support topics.
+    boolean hasTopics() {
+        return values.containsKey("proglog_logs_copies");
     }
 
     boolean hasFailed() {

@@ -18,9 +18,9 @@ import proglog.grpc.WaitNotice;
         description = {
             "Prints the role and progress of each node of the local cluster in the default log. The"
                 + " lag is the number of Raft entries that a node is behind, as reported by the"
-                + " leader. A second table, on standard error, shows the named logs and topics."
-                + " While the cluster does not run, the command prints the node of `proglog dev`,"
-                + " if there is one."
+                + " leader. Standard error shows the cluster's format and a table of the"
+                + " partitions. While the cluster does not run, the command prints the node of"
+                + " `proglog dev`, if there is one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -141,8 +141,16 @@ final class StatusCommand extends LocalCommand {
         StandardOutput.requireWritten(out());
         Map<String, NodeMetrics> answering = new HashMap<>();
         found.forEach(each -> each.metrics().ifPresent(its -> answering.put(each.name(), its)));
+        // Scripts take each line of standard output for a node.
+        if (answering.values().stream().anyMatch(NodeMetrics::hasTopics)) {
+            Map<String, Integer> formats = new HashMap<>();
+            for (NodeMetrics node : answering.values()) {
+                node.formats().forEach((name, format) -> formats.merge(name, format, Math::max));
+            }
+            err().println(new NodeFormats(formats).line());
+        }
         NamedLogStatus named = new NamedLogStatus(answering);
-        if (!named.logs().isEmpty()) { // scripts take each line of the output for a node
+        if (!named.logs().isEmpty()) {
             err().println();
             named.table().print(err());
         }
