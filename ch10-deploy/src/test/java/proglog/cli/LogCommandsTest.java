@@ -64,6 +64,15 @@ final class LogCommandsTest {
     }
 
     @Test
+    void theTopicCommandDiscardsTheOffsetsOfGroups() {
+        node.add("kafka:groups");
+
+        assertThat(node.rows(0, "topic delete kafka:groups --discard-group-offsets"))
+                .containsExactly("deleted kafka:groups");
+        assertThat(node.changes).containsExactly("delete kafka:groups");
+    }
+
+    @Test
     void recoversOnlyWithAConfirmation() {
         assertThat(node.run("log recover t").printed())
                 .contains("once for each partition", "[0, 3)", "confirm with --yes");
@@ -87,6 +96,8 @@ final class LogCommandsTest {
         "log delete t, 1, add --yes",
         "log delete t:1, 1, has the records",
         "log delete u --discard-group-offsets, 2, is only for kafka:groups",
+        "topic delete kafka:groups u --discard-group-offsets, 2, is only for kafka:groups",
+        "topic delete kafka:groups --yes, 2, topic delete kafka:groups --discard-group-offsets",
         "positions billing --log u --reset first --delete, 2, use either",
         "positions --log u --delete, 2, --delete needs the name",
         "positions --log u --reset first, 2, --reset needs the name",

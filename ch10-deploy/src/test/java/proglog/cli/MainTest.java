@@ -42,6 +42,25 @@ final class MainTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"create", "configure", "delete", "trim"})
+    void hidesALogCommandThatTopicHasReplaced(String command) {
+        assertThat(run("log", "--help")).isZero();
+        assertThat(printed.toString()).contains("\n  move ").doesNotContain("\n  " + command);
+        assertThat(run("completion")).isZero();
+        assertThat(printed.toString()).contains("_log_move").doesNotContain("_log_" + command);
+        assertThat(run("log", command, "--help")).isZero();
+        assertThat(printed.toString()).contains("topic %s replaces".formatted(command));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"produce", "consume", "offsets", "positions"})
+    void theFirstExampleNamesATopic(String command) {
+        assertThat(run(command, "--help")).isZero();
+
+        assertThat(printed.toString()).containsPattern("Examples:\n.* (-t|--topic) orders");
+    }
+
     @Test
     void listsTheExitCodes() {
         assertThat(run("--help")).isZero();
@@ -69,6 +88,7 @@ final class MainTest {
                     consume --form=3 | '--form=3'; did you mean '--from'?
                     log create a --partition 3 | '--partition'; did you mean '--partitions'?
                     log lsit | 'lsit'; did you mean 'list'?
+                    log craete | unknown command 'craete'
                     log purge | unknown command 'purge'
                     consume -x | unknown option '-x'
                     log trim a --force | unknown option '--force'

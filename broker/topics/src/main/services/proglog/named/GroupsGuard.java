@@ -65,7 +65,7 @@ final class GroupsGuard {
         if (partition.equals(PartitionNames.GROUPS) && !request.getDiscardsGroupOffsets()) {
             throw new IllegalArgumentException(
                     INTERNAL
-                            + ". Delete single groups with proglog groups; if the partition is lost: proglog log delete %s --discard-group-offsets"
+                            + ". Delete single groups with proglog groups; if the partition is lost: proglog topic delete %s --discard-group-offsets"
                                     .formatted(partition));
         }
     }

@@ -17,8 +17,8 @@ class LogOptions extends ServerOptions {
             names = "--log",
             paramLabel = "<name>",
             description =
-                    "A named log, or one partition of a topic, such as orders:2. Default: the"
-                            + " default log.")
+                    "One partition of a topic, such as orders:2. Without this option and --topic,"
+                        + " the command uses the default log, which Kafka's clients cannot see.")
     private Optional<String> log = Optional.empty();
 
     @Option(

@@ -41,11 +41,10 @@ import proglog.loadbalance.ConsumerOffsets;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./proglog positions",
-            "  ./proglog positions billing --reset first",
-            "  ./proglog positions billing --reset 2h",
+            "  ./proglog positions --topic orders",
             "  ./proglog positions --topic orders billing --reset first",
-            "  ./proglog positions --log orders billing --delete"
+            "  ./proglog positions --topic orders billing --reset 2h",
+            "  ./proglog positions --log orders:2 billing --delete"
         })
 final class PositionsCommand extends ClientCommand {
 

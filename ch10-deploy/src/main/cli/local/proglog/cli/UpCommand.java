@@ -289,10 +289,14 @@ final class UpCommand extends LocalCommand {
             out().printf("  %s  %s  console %s%n", node.name(), node.address(), node.console());
         }
         out().printf("certificates, settings, logs and data: %s%n", directory().path());
-        out().printf("try: echo hello | ./proglog produce%n");
-        out().printf("     ./proglog consume --follow%n");
         if (plan.servesKafka()) {
+            out().printf("try: ./proglog topic create orders%n");
+            out().printf("     echo hello | ./proglog produce --topic orders%n");
+            out().printf("     ./proglog consume --topic orders --follow%n");
             out().printf("     %s%n", new KafkaClientFiles(directory(), plan).kcatLine());
+        } else { // the engine may have no topics
+            out().printf("try: echo hello | ./proglog produce%n");
+            out().printf("     ./proglog consume --follow%n");
         }
         // A node that a reader of the course starts again needs the reader's classes, too.
         String program =

@@ -11,6 +11,7 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import proglog.agent.Version;
 import proglog.grpc.CommandLines;
 import proglog.grpc.HealthCommand;
@@ -40,8 +41,9 @@ import proglog.storage.LogCommand;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog up",
-            "  echo hello | ./proglog produce",
-            "  ./proglog consume --follow",
+            "  ./proglog topic create orders",
+            "  echo hello | ./proglog produce --topic orders",
+            "  ./proglog consume --topic orders --follow",
             "  ./proglog produce --help"
         })
 public final class Main {
@@ -110,17 +112,34 @@ public final class Main {
                 .setExecutionExceptionHandler(errors);
     }
 
+    // Chapter 4 has written the examples of `command` for a server without topics.
+    private static CommandLine withTopic(Object command) {
+        CommandLine line = new CommandLine(command);
+        UsageMessageSpec help = line.getCommandSpec().usageMessage();
+        help.footer(
+                String.join("\n", help.footer())
+                        .replaceAll("/proglog \\w+", "$0 -t orders")
+                        .split("\n", -1));
+        return line;
+    }
+
     private static SequencedMap<String, Supplier<Object>> commands(CommandContext context) {
         SequencedMap<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        commands.put("topic", () -> TopicCommands.commandLine(context));
         commands.put(
                 "produce",
-                () -> new ProduceCommand(new MessageOptions(context), context.terminal()));
+                () ->
+                        withTopic(
+                                new ProduceCommand(
+                                        new MessageOptions(context), context.terminal())));
         commands.put(
                 "consume",
-                () -> new NamedConsumeCommand(new LogOptions(context), context.terminal()));
-        commands.put("offsets", () -> new TopicOffsetsCommand(new LogOptions(context)));
+                () ->
+                        withTopic(
+                                new NamedConsumeCommand(
+                                        new LogOptions(context), context.terminal())));
+        commands.put("offsets", () -> withTopic(new TopicOffsetsCommand(new LogOptions(context))));
         commands.put("positions", () -> new PositionsCommand(new LogOptions(context)));
-        commands.put("topic", () -> TopicCommands.commandLine(context));
         commands.put("groups", () -> new GroupsCommand(new LogOptions(context)));
         commands.put("servers", () -> new ServersCommand(context));
         commands.put("rebalance", () -> new RebalanceCommand(context));

@@ -2,7 +2,7 @@ package proglog.cli;
 
 import io.grpc.StatusRuntimeException;
 import java.util.List;
-import java.util.Set;
+import java.util.Collection;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
@@ -72,8 +72,12 @@ final class CommandErrors implements IExecutionExceptionHandler, IParameterExcep
         }
         String word = unmatched.getUnmatched().getFirst();
         boolean isOption = word.startsWith("-");
-        Set<String> known =
-                isOption ? command.optionsMap().keySet() : command.subcommands().keySet();
+        Collection<String> known =
+                isOption
+                        ? command.optionsMap().keySet()
+                        : command.commandLine().getHelp().subcommands().values().stream()
+                                .flatMap(shown -> shown.commandSpec().names().stream())
+                                .toList();
         if (known.isEmpty()) {
             return "unknown argument '%s'%s"
                     .formatted(

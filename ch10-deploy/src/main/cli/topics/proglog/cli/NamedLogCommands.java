@@ -18,11 +18,11 @@ import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.named.Topics;
 
-/// The commands of `proglog log` that manage the named logs of a cluster.
+/// The commands of `proglog log` that manage single partitions. Those that `proglog topic` has
+/// replaced are hidden, and stay for scripts.
 final class NamedLogCommands {
 
     private static final String EXAMPLES = "%nExamples:%n";
-    private static final String GROUPS = "kafka:groups";
 
     private NamedLogCommands() {}
 
@@ -31,7 +31,7 @@ final class NamedLogCommands {
         log.getCommandSpec()
                 .usageMessage()
                 .description(
-                        "Manages single partitions (named logs) and their replicas, and examines"
+                        "Manages single partitions and their replicas, and examines"
                                 + " the files of any log. For whole topics, see ./proglog topic.")
                 .synopsisSubcommandLabel("<command>")
                 .footer(
@@ -49,7 +49,9 @@ final class NamedLogCommands {
 
     private abstract static class OfOneLog extends ClientCommand {
 
-        @Parameters(paramLabel = "<name>", description = "The name of the log.")
+        @Parameters(
+                paramLabel = "<name>",
+                description = "The partition, such as orders or orders:2.")
         private String name = "";
 
         OfOneLog(CommandContext context) {
@@ -79,7 +81,7 @@ final class NamedLogCommands {
                 report(cluster.cluster(), name);
             } catch (NotPermittedException refused) {
                 note(
-                        "to grant access to a named log, add a rule like this to the ACL: p, root, %s, manage"
+                        "to grant access to the topic, add a rule like this to the ACL: p, root, %s, manage"
                                 .formatted(Topics.object(name)));
                 throw refused;
             }
@@ -90,17 +92,12 @@ final class NamedLogCommands {
 
     @Command(
             name = "create",
+            hidden = true,
             mixinStandardHelpOptions = true,
             description =
                     "Creates a log with three replicas, and returns when the log"
                             + " accepts appends. The retention defaults to the nodes' settings.",
-            footerHeading = EXAMPLES,
-            footer = {
-                "  ./proglog log create orders",
-                "  ./proglog log create payments --partitions 3",
-                "  ./proglog log create prices --config cleanup.policy=compact",
-                "  ./proglog log create clicks --retain-age 7d --if-absent"
-            })
+            footer = "%n./proglog topic create replaces this command.")
     private static final class Create extends OfOneLog {
 
         @Mixin private TopicOptions options = new TopicOptions();
@@ -174,7 +171,7 @@ final class NamedLogCommands {
     @Command(
             name = "describe",
             mixinStandardHelpOptions = true,
-            description = "Prints the offsets, the settings and the replicas of a log.",
+            description = "Prints the offsets, the settings and the replicas of a partition.",
             footerHeading = EXAMPLES,
             footer = "  ./proglog log describe orders")
     private static final class Describe extends OfOneLog {
@@ -200,15 +197,12 @@ final class NamedLogCommands {
 
     @Command(
             name = "configure",
+            hidden = true,
             mixinStandardHelpOptions = true,
             description =
                     "Changes the settings of a log in all its partitions, without"
                             + " interrupting appends.",
-            footerHeading = EXAMPLES,
-            footer = {
-                "  ./proglog log configure clicks --retain-bytes 10GiB",
-                "  ./proglog log configure clicks --config max.message.bytes=65536"
-            })
+            footer = "%n./proglog topic configure replaces this command.")
     private static final class Configure extends OfOneLog {
 
         @Mixin private TopicOptions.Change options = new TopicOptions.Change();
@@ -226,12 +220,12 @@ final class NamedLogCommands {
 
     @Command(
             name = "delete",
+            hidden = true,
             mixinStandardHelpOptions = true,
             description =
                     "Deletes a log with its records, positions and further partitions."
                             + " A log that has records needs --yes.",
-            footerHeading = EXAMPLES,
-            footer = "  ./proglog log delete clicks --yes")
+            footer = "%n./proglog topic delete replaces this command.")
     private static final class Delete extends OfOneLog {
 
         @Option(names = "--yes", description = "Delete the log even if it has records.")
@@ -251,15 +245,14 @@ final class NamedLogCommands {
         @Override
         void run(Logs logs, String log) throws IOException {
             if (discardsOffsets) {
-                if (!log.equals(GROUPS)) {
-                    throw new IllegalArgumentException(
-                            "--discard-group-offsets is only for " + GROUPS);
-                }
+                TopicCommands.requireGroups(List.of(log));
                 delete(log, logs::discardGroupOffsets);
                 return;
             }
             List<LogInfo> partitions = Partitions.in(confirmedLogs(logs), log);
-            if (!isConfirmed && !log.equals(GROUPS)) { // which is rejected with or without --yes
+            if (!isConfirmed
+                    && !log.equals(
+                            TopicCommands.GROUPS)) { // which is rejected with or without --yes
                 if (partitions.isEmpty()) {
                     requireEmpty(logs.describe(log)); // says why the list lacks it
                 }
@@ -290,7 +283,7 @@ final class NamedLogCommands {
             name = "recover",
             mixinStandardHelpOptions = true,
             description =
-                    "Recovers a log that has permanently lost all replicas but one (an"
+                    "Recovers a partition that has permanently lost all replicas but one (an"
                             + " unclean leader election). The last replica becomes the leader,"
                             + " and two new replicas are added. Acknowledged records that the"
                             + " last replica lacks are lost. A majority of the cluster's nodes"

@@ -36,6 +36,7 @@ import proglog.v1.Server;
 final class TopicCommands {
 
     static final String EXAMPLES = "%nExamples:%n";
+    static final String GROUPS = "kafka:groups";
 
     private TopicCommands() {}
 
@@ -48,6 +49,13 @@ final class TopicCommands {
                 .addSubcommand(new Grow(context))
                 .addSubcommand(new TopicTrimCommand(context))
                 .addSubcommand(new Delete(context));
+    }
+
+    /// Fails unless `names` has only the partition with the offsets of the consumer groups.
+    static void requireGroups(List<String> names) {
+        if (!names.equals(List.of(GROUPS))) {
+            throw new IllegalArgumentException("--discard-group-offsets is only for " + GROUPS);
+        }
     }
 
     private static String partitions(long count) {
@@ -291,12 +299,23 @@ final class TopicCommands {
                 description = "Delete the topics even if they have records.")
         private boolean isConfirmed;
 
+        @Option(
+                names = "--discard-group-offsets",
+                description =
+                        "Delete the internal topic kafka:groups after its replicas are lost."
+                                + " All consumer groups lose their committed offsets.")
+        private boolean discardsOffsets;
+
         Delete(CommandContext context) {
             super(context);
         }
 
         @Override
         List<Step> plan(Proglog cluster) throws IOException {
+            if (discardsOffsets || names.words().equals(List.of(GROUPS))) {
+                requireGroups(names.words()); // without the option, Logs.delete says what is lost
+                return List.of(new Step(GROUPS, () -> delete(cluster.logs(), GROUPS, List.of())));
+            }
             List<Step> steps = new ArrayList<>();
             for (Map.Entry<String, List<LogInfo>> topic :
                     select(names, cluster.logs()).entrySet()) {
@@ -327,7 +346,7 @@ final class TopicCommands {
             perform(
                     "the deletion of '%s'".formatted(topic),
                     "topic list",
-                    () -> logs.delete(topic));
+                    discardsOffsets ? logs::discardGroupOffsets : () -> logs.delete(topic));
             out().println("deleted " + topic);
             partitions.forEach(partition -> LogTables.survivors(partition).ifPresent(this::note));
         }

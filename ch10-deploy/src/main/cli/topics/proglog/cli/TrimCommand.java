@@ -14,15 +14,12 @@ import proglog.logs.v1.ListLogsResponse;
 /// `proglog log trim`: what Kafka's DeleteRecords does.
 @Command(
         name = "trim",
+        hidden = true,
         mixinStandardHelpOptions = true,
         description =
                 "Permanently deletes the oldest records of a log, which is one partition, and frees"
                         + " their disk space. The other records keep their offsets.",
-        footerHeading = "%nExamples:%n",
-        footer = {
-            "  ./proglog log trim clicks --before 1000",
-            "  ./proglog log trim clicks:2 --all"
-        })
+        footer = "%n./proglog topic trim replaces this command.")
 final class TrimCommand extends ClientCommand {
 
     @Parameters(paramLabel = "<name>", description = "The name of the log.")
