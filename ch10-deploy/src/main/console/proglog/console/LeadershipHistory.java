@@ -20,6 +20,10 @@ final class LeadershipHistory {
     }
 
     synchronized void add(Leadership now) {
+        // A node that joins knows its leader by address first, and is told again with the name.
+        if (now.leader().filter(node -> node.name().equals(node.raftAddress())).isPresent()) {
+            return;
+        }
         String leader = now.leader().map(ClusterNode::name).orElse("");
         if (now.term() == 0 || (!known.isEmpty() && isSame(known.getLast(), now.term(), leader))) {
             return;

@@ -7,14 +7,15 @@ import proglog.logs.v1.LogInfo;
 /// A replica of a named log as the page shows it. Immutable.
 ///
 /// @param note empty for a voter that is in sync
-record ReplicaView(String node, String note) {
+/// @param next its end offset; 0 if that is unknown
+record ReplicaView(String node, String note, long next) {
 
     static List<ReplicaView> of(LogInfo log) {
         return log.getCopiesList().stream().map(ReplicaView::of).toList();
     }
 
     static ReplicaView of(CopyInfo copy) {
-        return new ReplicaView(copy.getNode(), note(copy));
+        return new ReplicaView(copy.getNode(), note(copy), copy.getNext());
     }
 
     private static String note(CopyInfo copy) {

@@ -4,12 +4,12 @@ import { $, at, base, bytes, chosen, clock, home, isAlmostFull, make, publish, s
 import { isHeld, item } from './records.js';
 import { settings } from './consumers.js';
 import './forms.js';
-import './logs.js';
+import { recordsOn } from './logs.js';
 import './router.js';
 
 const root = document.documentElement;
 const callable = new Set([home, ...root.dataset.consoles.split(' ').filter(Boolean)]);
-const SILENCE_TIMEOUT = 3000; // milliseconds without an event until the console counts as gone
+const SILENCE_TIMEOUT = 3000; // milliseconds without an event until the console counts as down
 const CONNECT_TIMEOUT = 1500; // milliseconds for the first event of a console that is tried
 
 let state = null; // the last event
@@ -100,8 +100,8 @@ function tryNext() {
 // A failed node cannot report its own failure.
 function markLostNode() {
   if (!state) return;
-  addEvent(Date.now() - skew, 'gone', `${lostName} is gone`);
-  announce(`${lostName} is gone`);
+  addEvent(Date.now() - skew, 'down', `${lostName} is down`);
+  announce(`${lostName} is down`);
   const node = state.nodes.find((one) => one.name === lostName);
   if (node) node.isReached = false;
   draw();
@@ -145,7 +145,7 @@ function show(next) {
   if (at === home) {
     $('gone').hidden = true;
   } else {
-    gone(`${homeName || 'The node'}, which served this page, is gone. This is the cluster as seen by ${next.self}.`, at);
+    gone(`${homeName || 'The node'}, which served this page, is down. This is the cluster as seen by ${next.self}.`, at);
     const own = next.nodes.find((node) => node.name === homeName);
     if (own && own.isReached) open(home); // it is back
   }
@@ -161,8 +161,8 @@ function compare(before, next) {
     if (!old) {
       addEvent(next.now, 'back', `${node.name} has joined`);
     } else if (old.isReached && !node.isReached) {
-      addEvent(next.now, 'gone', `${node.name} is gone`);
-      announce(`${node.name} is gone`);
+      addEvent(next.now, 'down', `${node.name} is down`);
+      announce(`${node.name} is down`);
     } else if (!old.isReached && node.isReached) {
       addEvent(next.now, 'back', `${node.name} is ${old.status ? 'back' : 'reachable'}`);
       announce(`${node.name} is back`);
@@ -170,7 +170,7 @@ function compare(before, next) {
   }
   for (const old of before.nodes) {
     if (!next.nodes.some((node) => node.name === old.name)) {
-      addEvent(next.now, 'gone', `${old.name} is no longer a voter`);
+      addEvent(next.now, 'down', `${old.name} is no longer a voter`);
     }
   }
 }
@@ -188,7 +188,7 @@ function draw() {
   publish(state, searching);
 }
 
-const role = (node) => (node.isReached ? node.status.role : node.status ? 'gone' : 'unknown');
+const role = (node) => (node.isReached ? node.status.role : node.status ? 'down' : 'unknown');
 const leads = (node) => node.isReached && node.name === state.leader && role(node) === 'leader';
 
 // ---- the leader
@@ -264,7 +264,8 @@ function drawNode(card, node, most) {
   text(card.querySelector('.c'), whole.format(status.commit));
   text(card.querySelector('.l'), node.lag < 0 ? '–' : whole.format(node.lag));
   card.querySelector('.l').classList.toggle('behind', node.lag > 0);
-  text(card.querySelector('.n'), whole.format(status.next - status.first));
+  const records = status.next - status.first + recordsOn(node.name);
+  text(card.querySelector('.n'), node.isReached && records >= 0 ? whole.format(records) : '–');
   drawFree(card.querySelector('.f'), status.disk);
   drawSegments(card, status.segments, most);
 }
@@ -299,7 +300,7 @@ function drawSegments(card, segments, most) {
   const words = `${segments.length} ${segments.length === 1 ? 'segment' : 'segments'}, ${count} ${unit}`;
   if (bar.getAttribute('aria-label') !== words) bar.setAttribute('aria-label', words);
   text(card.querySelector('.count'), words);
-  text(card.querySelector('.entries'), segments.length ? `entries ${whole.format(segments[0].first)} to ${whole.format(segments.at(-1).next - 1)}` : '');
+  text(card.querySelector('.entries'), segments.length ? `default log: entries ${whole.format(segments[0].first)} to ${whole.format(segments.at(-1).next - 1)}` : '');
 }
 
 // ---- the ring: the leader and its followers

@@ -6,7 +6,14 @@ import { go, url } from './view.js';
 const PAUSE = 2000; // milliseconds between two looks at the logs
 
 let logs = [];
+let isKnown = false; // whether the last response had the list
 let drawn = '';
+
+/** The number of records in the replicas on a node; NaN while it is unknown. @type {(node: string) => number} */
+export function recordsOn(node) {
+  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => Math.max(0, one.next - log.first)));
+  return isKnown ? counts.reduce((sum, count) => sum + count, 0) : NaN;
+}
 
 function line(name, ...cells) {
   const button = make('button', '', name || 'the default log');
@@ -27,7 +34,7 @@ function draw() {
   if (key === drawn) return;
   drawn = key;
   const focused = document.activeElement.dataset.log;
-  $('named').hidden = logs.length === 0;
+  $('node-partitions').hidden = logs.length === 0;
   $('logs').tBodies[0].replaceChildren(
     line('', '', 'on every node', '', ''),
     ...logs.map((log) =>
@@ -49,7 +56,8 @@ async function tail(log) {
 function look() {
   return report($('logs-about'), async () => {
     const all = await (await ask('/console/logs')).json();
-    if (!all.isKnown && !all.logs.length) return 'The logs are unknown until a leader is elected.';
+    isKnown = all.isKnown || all.logs.length > 0;
+    if (!isKnown) return 'The partitions are unknown until a leader is elected.';
     logs = all.logs;
     const log = logs.find((one) => one.name === chosen);
     if (chosen && !log && showsNodes()) location.replace(url(['nodes'])); // it was deleted

@@ -129,6 +129,25 @@ final class TopicConsoleTest {
     }
 
     @Test
+    @Tag("external")
+    void aNodesCardCountsTheRecordsOfItsReplicas() {
+        long records =
+                root.log().offsets().next()
+                        + root.logs().list().getLogsList().stream()
+                                .mapToLong(log -> log.getNext() - log.getFirst())
+                                .sum();
+        Browser browser = open("nodes");
+
+        assertThat(records).isGreaterThanOrEqualTo(30);
+        browser.await(
+                records + " records",
+                () ->
+                        String.join("", browser.texts("#nodes .n"))
+                                .replace(",", "")
+                                .equals(String.valueOf(records)));
+    }
+
+    @Test
     void showsOnlyWhatTheAclPermits() throws Exception {
         for (String path : List.of("/topics", "/topics/orders", "/groups", "/group?name=billing")) {
             assertThat(send("nobody", get(path))).contains("orders").doesNotContain("secret");

@@ -212,10 +212,10 @@ final class ConsoleBrowserTest {
         long shown = System.nanoTime();
 
         browser.await("the roles", () -> role(elected).equals("leader"));
-        assertThat(role(killed)).isEqualTo("gone");
+        assertThat(role(killed)).isEqualTo("down");
         assertThat(browser.text("#since")).contains("without a leader");
         assertThat(browser.texts("#events li"))
-                .anyMatch(line -> line.contains(killed.name() + " is gone"))
+                .anyMatch(line -> line.contains(killed.name() + " is down"))
                 .anyMatch(line -> line.contains(elected.name() + " leads"));
         assertThat(browser.run("return document.getElementById('say').textContent").toString())
                 .as("what a screen reader says")
@@ -246,8 +246,8 @@ final class ConsoleBrowserTest {
                 "seen from another console %s ms later".formatted((shown - known) / 1_000_000));
         assertThat(shown - known).isLessThan(TWO_SECONDS);
         browser.awaitText(
-                "#gone", "which served this page, is gone. This is the cluster as seen by");
-        assertThat(role(killed)).isEqualTo("gone");
+                "#gone", "which served this page, is down. This is the cluster as seen by");
+        assertThat(role(killed)).isEqualTo("down");
         browser.find("#value").sendKeys("from a page of another console", Keys.ENTER);
         browser.awaitText("#produced", "on the disks of a majority");
         restart(killed);

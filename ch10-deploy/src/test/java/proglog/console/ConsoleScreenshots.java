@@ -3,17 +3,12 @@ package proglog.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.openqa.selenium.Keys;
-import proglog.Bytes;
 import proglog.grpc.Parts;
 
 /// Starts a cluster with `./proglog up`, runs [ShopTraffic] on it, and takes the pictures of
@@ -38,21 +33,16 @@ final class ConsoleScreenshots {
     }
 
     private void takeAll() throws Exception {
-        proglog("", "up");
+        proglog("up");
         try (Parts shop = new Parts()) {
             ShopTraffic.start(cluster.resolve("client.properties"), shop);
-            proglog(
-                    IntStream.rangeClosed(1, 1200)
-                            .mapToObj(i -> "{\"order\":%s,\"status\":\"paid\"}\n".formatted(i))
-                            .collect(Collectors.joining()),
-                    "produce");
             open(0, "nodes");
             int follower = (leader() + 1) % 3;
             atWork(follower);
             killLeader();
             killServer(follower);
         } finally {
-            proglog("", "down", "--delete");
+            proglog("down", "--delete");
         }
     }
 
@@ -67,11 +57,8 @@ final class ConsoleScreenshots {
         show("topics/orders", "#searched", "Showing", "records");
         show("groups", "#groups", "Stable", "groups");
         show("groups/billing", "#members", "orders", "group");
-        show("nodes", "#tail", "paid", "nodes");
-        browser.find("#tail .offset").click();
-        browser.awaitText("#record-about", "JSON");
-        take("record");
-        browser.find("#record").sendKeys(Keys.ESCAPE);
+        show("topics/orders/records/3/17", "#view", "Value (JSON)", "record");
+        show("nodes?log=orders", "#range", "of orders", "nodes");
     }
 
     private void killLeader() throws IOException, InterruptedException {
@@ -91,7 +78,7 @@ final class ConsoleScreenshots {
     }
 
     private void killServer(int node) throws IOException, InterruptedException {
-        proglog("", "kill", String.valueOf(node));
+        proglog("kill", String.valueOf(node));
         browser.awaitText("#gone", "This is the cluster");
         browser.awaitText("#health", "No majority");
         browser.awaitText("#findings", "topics");
@@ -126,13 +113,8 @@ final class ConsoleScreenshots {
         browser.screenshot(PICTURES.resolve(name + "-desktop-light.png"));
     }
 
-    private void proglog(String input, String... arguments)
-            throws IOException, InterruptedException {
-        Process process = start(arguments);
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(Bytes.utf8(input).toByteArray());
-        }
-        await(process);
+    private void proglog(String... arguments) throws IOException, InterruptedException {
+        await(start(arguments));
     }
 
     private Process start(String... arguments) throws IOException {

@@ -33,6 +33,14 @@ final class LeadershipHistoryTest {
     }
 
     @Test
+    void aLeaderThatIsFirstKnownByItsAddressIsShownOnceByItsName() {
+        history.add(new Leadership(1, Optional.of(new ClusterNode("h:1", "h:1", "")), false));
+        history.add(leads(1, "a"));
+
+        assertThat(history.all()).containsExactly(new LeadershipChange(7, 1, "a"));
+    }
+
+    @Test
     void isEmptyBeforeTheFirstElection() {
         history.add(nobody(0));
 

@@ -45,7 +45,8 @@ final class ReplicaCensusTest {
 
         assertThat(census.lacking())
                 .containsExactly(
-                        new Lacking("orders", 1, true, 2, 3, List.of(new ReplicaView("d", DOWN))));
+                        new Lacking(
+                                "orders", 1, true, 2, 3, List.of(new ReplicaView("d", DOWN, 0))));
         assertThat(census.nodes())
                 .containsExactly(
                         entry("a", new Share(2, 2)),

@@ -62,7 +62,8 @@ final class TopicListTest {
                 .isEqualTo(new TopicList.Summary("u", 2, -1, -1, 100, true, 1, 0));
         assertThat(topics.details("u"))
                 .containsExactly(
-                        new TopicList.Partition("a", List.of(new ReplicaView("a", "")), 2, 10, 100),
+                        new TopicList.Partition(
+                                "a", List.of(new ReplicaView("a", "", 0)), 2, 10, 100),
                         new TopicList.Partition("", List.of(), -1, -1, 0));
     }
 
