@@ -38,7 +38,7 @@ import proglog.security.TlsFiles;
 /// For one thread only.
 final class TestAgents implements AutoCloseable {
 
-    private static final Path ACL = Path.of("logs", "acl");
+    private static final Path ACL = Path.of("../broker/topics/acl");
 
     private final Path folder;
     private final TestCertificates certificates;
