@@ -50,7 +50,7 @@ final class AppendRoute {
         }
         Batch batch = Batch.of(Collections.nCopies(copies, Bytes.utf8(value.asString())));
         try {
-            return LogResponses.answer(() -> append(batch));
+            return LogResponses.json(() -> append(batch));
         } catch (IllegalArgumentException rejected) {
             boolean isInvalid =
                     RejectedException.reasonOf(rejected).equals(Optional.of("INVALID_RECORD"));

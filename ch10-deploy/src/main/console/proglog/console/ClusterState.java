@@ -29,11 +29,11 @@ record ClusterState(
     ///
     /// @param name the node's name
     /// @param rpc its address for clients: host:port
-    /// @param isReached whether it answered the last request
+    /// @param isReached whether it responded to the last request
     /// @param hasVote whether it is a voter
     /// @param lag how many log entries it is behind: as reported by the leader, or, if that is
     ///   unknown, compared with its last known status; -1 if there is none
-    /// @param status its last known status; empty if it never answered
+    /// @param status its last known status; empty if it never responded
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     record Node(
             String name,

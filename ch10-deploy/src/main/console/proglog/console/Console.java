@@ -123,17 +123,17 @@ public final class Console implements AutoCloseable {
         data.put(
                 "settings",
                 new SettingsRoute(name, settings, log.consensus()::nodes, peers::settings)::read);
-        data.put("logs", _ -> NamedLogRoutes.none());
+        data.put("logs", _ -> PartitionRoutes.none());
         data.put("topics", _ -> TopicRoutes.none());
         data.put("groups", _ -> GroupRoutes.none());
         new ConsoleRoutes(view, PageFiles.load(consoles), data, new AppendRoute(records)::append)
                 .addTo(admin, new RequestGuard(consoles));
     }
 
-    /// Adds the routes for named logs, topics and groups to `admin`. `rules` say who sees which.
+    /// Adds the routes for partitions, topics and groups to `admin`. `rules` say who sees which.
     public void show(NamedLogs logs, Authorizer rules, AdminServer admin) {
         RequestGuard guard = new RequestGuard(consoles);
-        new NamedLogRoutes(logs, rules, permits).addTo(admin, guard);
+        new PartitionRoutes(logs, rules, permits).addTo(admin, guard);
         new TopicRoutes(logs, rules, permits).addTo(admin, guard);
         new GroupRoutes(logs, rules).addTo(admin, guard);
     }

@@ -23,7 +23,7 @@ final class ConsoleJson {
     }
 
     /// `value` as a response.
-    static Response answer(Object value) {
+    static Response response(Object value) {
         return Response.json(200, Bytes.utf8(text(value)));
     }
 

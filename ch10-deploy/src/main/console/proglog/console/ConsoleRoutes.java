@@ -19,7 +19,7 @@ import proglog.observability.AdminServer;
 /// | `/console/positions` | the positions of consumers |
 /// | `/console/settings` | the settings of a node |
 ///
-/// [NamedLogRoutes], [TopicRoutes] and [GroupRoutes] have the other routes.
+/// [PartitionRoutes], [TopicRoutes] and [GroupRoutes] have the other routes.
 final class ConsoleRoutes {
 
     private static final String ROOT = "/console/";
@@ -82,7 +82,7 @@ final class ConsoleRoutes {
 
     private Response state() {
         try {
-            return ConsoleJson.answer(view.now());
+            return ConsoleJson.response(view.now());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Response.error(503, "the node is stopping");

@@ -22,9 +22,9 @@ record GroupRoutes(NamedLogs logs, Authorizer rules) {
 
     private record Groups(List<GroupView.Summary> groups) {}
 
-    /// The list of a node without named logs.
+    /// The list of a node without topics.
     static Response none() {
-        return ConsoleJson.answer(new Groups(List.of()));
+        return ConsoleJson.response(new Groups(List.of()));
     }
 
     void addTo(AdminServer admin, Filter guard) {
@@ -53,7 +53,7 @@ record GroupRoutes(NamedLogs logs, Authorizer rules) {
             }
         } while (page.getHasMore());
         groups.removeIf(group -> !topic.isEmpty() && group.topics().isEmpty());
-        return ConsoleJson.answer(new Groups(groups));
+        return ConsoleJson.response(new Groups(groups));
     }
 
     private Response describe(Request request) {
@@ -64,7 +64,7 @@ record GroupRoutes(NamedLogs logs, Authorizer rules) {
                 .filter(group -> group.getName().equals(name))
                 .findFirst()
                 .map(group ->
-                        ConsoleJson.answer(
+                        ConsoleJson.response(
                                 GroupView.of(group, TopicList.of(logs, viewer), _ -> true)))
                 .orElseGet(() -> Response.error(404, "there is no such consumer group"));
     }

@@ -13,14 +13,14 @@ import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
 
-/// Answers requests that call the log, also when the call fails.
+/// Responds to requests that call the log, also when the call fails.
 final class LogResponses {
 
     private LogResponses() {}
 
     /// The result of `call` as JSON, or its failure.
-    static Response answer(Supplier<Object> call) {
-        return respond(() -> ConsoleJson.answer(call.get()));
+    static Response json(Supplier<Object> call) {
+        return respond(() -> ConsoleJson.response(call.get()));
     }
 
     /// `handler`, whose invalid requests and failed reads become responses with their reasons.

@@ -107,7 +107,7 @@ final class PaceMeter {
         return new Sample(now, counters, buckets);
     }
 
-    // Named logs have `logs` for `log`. Prometheus appends the unit, except for {record}.
+    // Partitions have `logs` for `log`. Prometheus appends the unit, except for {record}.
     private static boolean is(Series series, String shown) {
         String name = shown.replace("proglog_logs_", "proglog_log_");
         String plain = series.id().replace('.', '_');
@@ -116,7 +116,7 @@ final class PaceMeter {
                 || name.equals(plain + "_seconds");
     }
 
-    // The counter of a named log goes with its replica, and starts anew when that is reopened.
+    // The counter of a partition goes with its replica, and starts anew when that is reopened.
     private static double increase(Series series, Sample from, Sample to) {
         return to.counters().entrySet().stream()
                 .filter(now -> is(series, now.getKey().name()))

@@ -39,14 +39,14 @@ final class PeerStatusClient {
         this.consoles = consoles;
     }
 
-    /// The status of those `nodes` that answer in time, by name.
+    /// The status of those `nodes` that respond in time, by name.
     Map<String, NodeStatus> statuses(List<ClusterNode> nodes) throws InterruptedException {
-        List<Callable<Optional<NodeStatus>>> questions = new ArrayList<>();
-        nodes.forEach(node -> questions.add(() -> ask(node)));
-        Map<String, NodeStatus> answers = new TreeMap<>();
+        List<Callable<Optional<NodeStatus>>> requests = new ArrayList<>();
+        nodes.forEach(node -> requests.add(() -> ask(node)));
+        Map<String, NodeStatus> responses = new TreeMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Future<Optional<NodeStatus>> answer : threads.invokeAll(questions)) {
-                answer.get().ifPresent(status -> answers.put(status.name(), status));
+            for (Future<Optional<NodeStatus>> response : threads.invokeAll(requests)) {
+                response.get().ifPresent(status -> responses.put(status.name(), status));
             }
         } catch (ExecutionException failure) {
             throw new IllegalStateException("a status request failed unexpectedly", failure);
@@ -54,10 +54,10 @@ final class PeerStatusClient {
         gone.clear();
         nodes.stream()
                 .map(ClusterNode::name)
-                .filter(name -> !answers.containsKey(name))
+                .filter(name -> !responses.containsKey(name))
                 .forEach(gone::add);
-        answers.values().forEach(status -> consoles.add(status.console()));
-        return answers;
+        responses.values().forEach(status -> consoles.add(status.console()));
+        return responses;
     }
 
     private Optional<NodeStatus> ask(ClusterNode node) {

@@ -40,7 +40,7 @@ final class PositionsRoute {
     }
 
     Response read(Request request) {
-        return LogResponses.answer(this::consumers);
+        return LogResponses.json(this::consumers);
     }
 
     /// How many of the offsets in `range` a consumer at `position` has yet to pass.

@@ -55,7 +55,7 @@ final class RecordRoutes {
                 "records",
                 this::read,
                 "latest",
-                _ -> LogResponses.answer(this::latest),
+                _ -> LogResponses.json(this::latest),
                 "value",
                 this::value,
                 "download",
@@ -66,7 +66,7 @@ final class RecordRoutes {
     Response read(Request request) {
         try {
             RecordQuery query = RecordQuery.of(request);
-            return LogResponses.answer(() -> page(query));
+            return LogResponses.json(() -> page(query));
         } catch (IllegalArgumentException mistake) {
             return Response.error(400, String.valueOf(mistake.getMessage()));
         }

@@ -47,9 +47,9 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
                 if (log.getLeader().isEmpty() || isUnderReplicated(log)) {
                     lacking.add(lacking(topic, partition, log));
                 }
-                for (CopyInfo copy : log.getCopiesList()) {
-                    int leaders = copy.getNode().equals(log.getLeader()) ? 1 : 0;
-                    nodes.merge(copy.getNode(), new Share(1, leaders), Share::plus);
+                for (CopyInfo replica : log.getCopiesList()) {
+                    int leaders = replica.getNode().equals(log.getLeader()) ? 1 : 0;
+                    nodes.merge(replica.getNode(), new Share(1, leaders), Share::plus);
                 }
             }
         });
@@ -66,7 +66,7 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
     private static Lacking lacking(String topic, int partition, LogInfo log) {
         List<ReplicaView> missing =
                 log.getCopiesList().stream()
-                        .filter(copy -> !isInSync(copy))
+                        .filter(replica -> !isInSync(replica))
                         .map(ReplicaView::of)
                         .toList();
         return new Lacking(
@@ -79,11 +79,11 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
 
     private static long wanted(LogInfo log) {
         return log.getCopiesList().stream()
-                .filter(copy -> copy.getRole() != CopyInfo.Role.ROLE_LEAVING)
+                .filter(replica -> replica.getRole() != CopyInfo.Role.ROLE_LEAVING)
                 .count();
     }
 
-    private static boolean isInSync(CopyInfo copy) {
-        return copy.getProblem().isEmpty() && copy.getRole() != CopyInfo.Role.ROLE_JOINING;
+    private static boolean isInSync(CopyInfo replica) {
+        return replica.getProblem().isEmpty() && replica.getRole() != CopyInfo.Role.ROLE_JOINING;
     }
 }

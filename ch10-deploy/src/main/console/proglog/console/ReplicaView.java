@@ -4,7 +4,7 @@ import java.util.List;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 
-/// A replica of a named log as the page shows it. Immutable.
+/// A replica of a partition as the page shows it. Immutable.
 ///
 /// @param note empty for a voter that is in sync
 /// @param next its end offset; 0 if that is unknown
@@ -14,15 +14,15 @@ record ReplicaView(String node, String note, long next) {
         return log.getCopiesList().stream().map(ReplicaView::of).toList();
     }
 
-    static ReplicaView of(CopyInfo copy) {
-        return new ReplicaView(copy.getNode(), note(copy), copy.getNext());
+    static ReplicaView of(CopyInfo replica) {
+        return new ReplicaView(replica.getNode(), note(replica), replica.getNext());
     }
 
-    private static String note(CopyInfo copy) {
-        return switch (copy.getRole()) {
+    private static String note(CopyInfo replica) {
+        return switch (replica.getRole()) {
             case ROLE_JOINING -> "joins";
             case ROLE_LEAVING -> "leaves";
-            default -> copy.getProblem();
+            default -> replica.getProblem();
         };
     }
 }

@@ -76,16 +76,16 @@ final class RequestGuard implements Filter {
         return Response.error(403, "only pages of this cluster's consoles may send requests");
     }
 
-    /// Answers a page of another console, whose own node may have failed, with CORS headers.
+    /// Responds to a page of another console, whose own node may have failed, with CORS headers.
     private static Response shared(Request request, Handler next, String origin) {
-        Response answer =
+        Response response =
                 request.method().equals("OPTIONS")
                         ? Response.empty(204)
                                 .with("access-control-allow-methods", "GET, POST")
                                 .with("access-control-allow-headers", "content-type")
                                 .with("access-control-max-age", "600")
                         : next.handle(request);
-        return answer.with("access-control-allow-origin", origin)
+        return response.with("access-control-allow-origin", origin)
                 .with("access-control-allow-credentials", "true")
                 .with("vary", "origin");
     }

@@ -41,7 +41,7 @@ final class SettingsRoute {
     Response read(Request request) {
         String name = request.query().getOrDefault("node", List.of(self)).getFirst();
         if (name.equals(self)) {
-            return ConsoleJson.answer(new Settings(self, own));
+            return ConsoleJson.response(new Settings(self, own));
         }
         Optional<ClusterNode> node =
                 voters.get().stream().filter(one -> one.name().equals(name)).findAny();
@@ -51,7 +51,7 @@ final class SettingsRoute {
 
     private Response ask(ClusterNode node) {
         try {
-            return ConsoleJson.answer(new Settings(node.name(), peers.apply(node)));
+            return ConsoleJson.response(new Settings(node.name(), peers.apply(node)));
         } catch (StatusRuntimeException failure) {
             return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? Response.error(

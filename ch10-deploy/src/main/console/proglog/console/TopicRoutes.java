@@ -64,13 +64,13 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         return listed(TopicList.of(logs, new Viewer(request, rules)), logs.topics().areSupported());
     }
 
-    /// The list of a node without named logs.
+    /// The list of a node without topics.
     static Response none() {
         return listed(TopicList.EMPTY, false);
     }
 
     private static Response listed(TopicList topics, boolean areSupported) {
-        return ConsoleJson.answer(
+        return ConsoleJson.response(
                 new Listed(
                         topics.isStale(),
                         topics.partitions().keySet().stream().map(topics::summary).toList(),
@@ -93,7 +93,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             case "" -> describe(parts[0], request);
             case "records" -> search(topic, TopicQuery.of(request.query(), topic.names().size()));
             case "record" -> record(topic, request.query());
-            case "positions" -> ConsoleJson.answer(TopicPositions.of(topic));
+            case "positions" -> ConsoleJson.response(TopicPositions.of(topic));
             default -> Response.error(404, "there is nothing at this path");
         };
     }
@@ -114,7 +114,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                                         one.isChosen() ? "topic" : "default"))
                         .toList();
         return topics.has(name)
-                ? ConsoleJson.answer(
+                ? ConsoleJson.response(
                         new Described(
                                 topics.isStale(),
                                 topics.summary(name),
@@ -126,7 +126,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private Response search(TopicLogs topic, TopicQuery query) {
         try (ReadPermits.Permit _ = permits.acquire()) {
             List<Integer> partitions = query.partition().map(List::of).orElseGet(topic::numbers);
-            return ConsoleJson.answer(
+            return ConsoleJson.response(
                     new TopicSearch(query).find(topic.readers(partitions), SEARCH_TIME));
         }
     }
@@ -140,7 +140,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         }
         try (ReadPermits.Permit _ = permits.acquire()) {
             LogRecord found = topic.read(partition, Long.parseLong(offset));
-            return ConsoleJson.answer(
+            return ConsoleJson.response(
                     new Detailed(
                             TopicRecord.detailed(partition, NamedLogs.opened(found)),
                             timestamp(found)));
@@ -172,7 +172,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             return ConsoleJson.unsupportedType();
         }
         ProduceForm form = ProduceForm.parse(request.body(), topic.names().size());
-        return LogResponses.answer(() -> {
+        return LogResponses.json(() -> {
             try (CommitLog log = new RemoteLog(topic.channel(form.partition()))) {
                 Batch batch = Batch.of(form.message().toEnvelope());
                 return new Produced(

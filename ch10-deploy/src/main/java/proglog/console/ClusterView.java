@@ -54,24 +54,24 @@ final class ClusterView {
     ClusterState now() throws InterruptedException {
         List<ClusterNode> members = voters.get();
         String name = self.get().name();
-        Map<String, NodeStatus> answers =
+        Map<String, NodeStatus> responses =
                 new TreeMap<>(
                         peers.statuses(
                                 members.stream()
                                         .filter(node -> !node.name().equals(name))
                                         .toList()));
         NodeStatus own = self.get(); // read after the peers, which may be slow
-        answers.put(own.name(), own);
-        known.putAll(answers);
+        responses.put(own.name(), own);
+        known.putAll(responses);
         known.keySet().retainAll(names(members, own));
-        Optional<NodeStatus> leader = leader(answers.values());
+        Optional<NodeStatus> leader = leader(responses.values());
         return new ClusterState(
                 own.name(),
                 cluster,
                 clock.millis(),
-                answers.values().stream().mapToLong(NodeStatus::term).max().orElse(0),
+                responses.values().stream().mapToLong(NodeStatus::term).max().orElse(0),
                 leader.map(NodeStatus::name).orElse(""),
-                nodes(members, answers, own, leader),
+                nodes(members, responses, own, leader),
                 history.all(),
                 recentRecords.now());
     }
@@ -93,15 +93,15 @@ final class ClusterView {
 
     private List<ClusterState.Node> nodes(
             List<ClusterNode> members,
-            Map<String, NodeStatus> answers,
+            Map<String, NodeStatus> responses,
             NodeStatus own,
             Optional<NodeStatus> leader) {
         Map<String, ClusterState.Node> nodes = new TreeMap<>();
-        nodes.put(own.name(), node(own.name(), "", false, answers, leader));
+        nodes.put(own.name(), node(own.name(), "", false, responses, leader));
         members.forEach(member ->
                 nodes.put(
                         member.name(),
-                        node(member.name(), member.rpcAddress(), true, answers, leader)));
+                        node(member.name(), member.rpcAddress(), true, responses, leader)));
         return List.copyOf(nodes.values());
     }
 
@@ -109,15 +109,15 @@ final class ClusterView {
             String name,
             String rpc,
             boolean hasVote,
-            Map<String, NodeStatus> answers,
+            Map<String, NodeStatus> responses,
             Optional<NodeStatus> leader) {
         Optional<NodeStatus> status = Optional.ofNullable(known.get(name));
         return new ClusterState.Node(
                 name,
                 rpc,
-                answers.containsKey(name),
+                responses.containsKey(name),
                 hasVote,
-                lag(name, status, answers.values(), leader),
+                lag(name, status, responses.values(), leader),
                 status);
     }
 

@@ -80,7 +80,7 @@ function reconnect() {
   link('trying', 'Trying ' + name);
   const pause = tried === 1 ? 0 : tried > all.length ? 600 : 150;
   if (!callable.has(host)) {
-    // The policy forbids calling it from here. If no other console answers, open its page instead.
+    // The policy forbids calling it from here. If no other console responds, open its page instead.
     if (tried > all.length) location.assign(`${location.protocol}//${host}/console${location.hash}`);
     else setTimeout(tryNext, 0);
     return;

@@ -78,8 +78,8 @@ async function search(query) {
   await report($('consumed'), async () => {
     let page;
     do {
-      const answer = await ask(route('records?') + new URLSearchParams({ ...query, count: missing }));
-      page = await answer.json();
+      const response = await ask(route('records?') + new URLSearchParams({ ...query, count: missing }));
+      page = await response.json();
       if (own !== searches) return $('consumed').textContent;
       found.push(...page.records.map((one) => one.offset));
       $('found').append(...page.records.map(item));

@@ -1,4 +1,4 @@
-// The list of named logs, and the last records of the chosen one.
+// The list of partitions, and the last records of the chosen one.
 import { $, ask, chosen, make, report, route, row, showsNodes, size, text, whole } from './page.js';
 import { isHeld, item } from './records.js';
 import { go, url } from './view.js';

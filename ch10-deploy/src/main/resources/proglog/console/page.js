@@ -17,7 +17,7 @@ export function publish(state, isLost) {
   document.dispatchEvent(new Event('cluster'));
 }
 
-export let chosen = ''; // the named log whose records and consumers are shown; empty: the default log
+export let chosen = ''; // the partition whose records and consumers are shown; empty: the default log
 
 export function choose(name) {
   chosen = name;
@@ -70,14 +70,14 @@ export const isAlmostFull = (disk) => disk.free < disk.total / 20;
 
 // The response to a request; an Error with a sentence for people if it fails.
 export async function ask(path, options) {
-  let answer;
+  let response;
   try {
-    answer = await fetch(base(at) + path, { ...options, credentials: at === home ? 'same-origin' : 'include' });
+    response = await fetch(base(at) + path, { ...options, credentials: at === home ? 'same-origin' : 'include' });
   } catch {
     throw new Error('the node does not respond');
   }
-  if (!answer.ok) throw new Error((await answer.json()).error);
-  return answer;
+  if (!response.ok) throw new Error((await response.json()).error);
+  return response;
 }
 
 /** An error of the node as a sentence. @type {(message: string) => string} */

@@ -41,8 +41,8 @@ async function show(one) {
   text($('record-about'), about);
   if (!sheet.open) sheet.showModal();
   await report($('record-about'), async () => {
-    const answer = await ask(route(`value?offset=${one.offset}`));
-    const found = new Uint8Array(await answer.arrayBuffer());
+    const response = await ask(route(`value?offset=${one.offset}`));
+    const found = new Uint8Array(await response.arrayBuffer());
     if (open !== one) return $('record-about').textContent; // another one was chosen meanwhile
     value = found;
     $('record-save').disabled = Boolean(one.isNull);

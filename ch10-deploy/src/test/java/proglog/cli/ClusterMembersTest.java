@@ -34,7 +34,7 @@ final class ClusterMembersTest {
     }
 
     @Test
-    void anIncompleteAnswerProvesNothing() {
+    void anIncompleteResponseProvesNothing() {
         assertThat(areAmongAbc()).isFalse();
         assertThat(areAmongAbc("b", "c")).as("without a leader").isFalse();
         logs.setIsStale(true);

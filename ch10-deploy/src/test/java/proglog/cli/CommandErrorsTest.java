@@ -49,12 +49,12 @@ final class CommandErrorsTest {
                 Arguments.of(
                         1, new UncheckedIOException(new NoSuchFileException("a")), "no file a"),
                 Arguments.of(1, new NotDirectoryException("a"), "a is not a directory"),
-                Arguments.of(1, answered(Status.UNAVAILABLE), "the server said so"),
+                Arguments.of(1, response(Status.UNAVAILABLE), "the server said so"),
                 Arguments.of(2, new IllegalArgumentException("10 nodes"), "10 nodes"),
-                Arguments.of(3, new OutcomeUnknownException("no answer"), "no answer"),
+                Arguments.of(3, new OutcomeUnknownException("no response"), "no response"),
                 Arguments.of(4, new NotPermittedException("not you", new IOException()), "not you"),
-                Arguments.of(4, answered(Status.PERMISSION_DENIED), "the server said so"),
-                Arguments.of(4, answered(Status.UNAUTHENTICATED), "the server said so"),
+                Arguments.of(4, response(Status.PERMISSION_DENIED), "the server said so"),
+                Arguments.of(4, response(Status.UNAUTHENTICATED), "the server said so"),
                 Arguments.of(
                         5,
                         new OffsetOutOfRangeException(7, new OffsetRange(0, 3)),
@@ -62,7 +62,7 @@ final class CommandErrorsTest {
                 Arguments.of(6, new CorruptLogException("bad checksum"), "bad checksum"));
     }
 
-    private static Exception answered(Status status) {
+    private static Exception response(Status status) {
         return status.withDescription("the server said so").asRuntimeException();
     }
 

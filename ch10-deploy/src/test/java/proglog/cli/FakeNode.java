@@ -79,7 +79,7 @@ import proglog.v1.GetServersResponse;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
-/// A node with named logs in memory, for commands that need responses but no cluster. It stores
+/// A node with partitions in memory, for commands that need responses but no cluster. It stores
 /// records and positions, and only notes the other changes that it is asked for.
 final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
 

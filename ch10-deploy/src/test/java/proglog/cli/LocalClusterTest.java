@@ -43,8 +43,8 @@ final class LocalClusterTest {
                     .isEqualTo(text);
             servesConsumersAndBackups(cli);
             deletesAPosition(cli);
-            keepsKeysInANamedLog(cli);
-            managesANamedLog(cli, "node-0");
+            keepsKeysInAPartition(cli);
+            managesAPartition(cli, "node-0");
             assertThat(cli.run("down").exitCode()).isZero();
             assertThat(nodes).hasSize(1).noneMatch(node -> node.process().isAlive());
         }
@@ -91,8 +91,8 @@ final class LocalClusterTest {
             assertThat(cli.run("start", killed.name()).exitCode()).isZero();
             Background.until(() -> cli.run("status").exitCode() == 0);
             deletesAPosition(cli);
-            keepsKeysInANamedLog(cli);
-            managesANamedLog(cli, "node-0, node-1, node-2");
+            keepsKeysInAPartition(cli);
+            managesAPartition(cli, "node-0, node-1, node-2");
 
             nodes = RunningNode.findAll(cli.directory().nodes());
             assertThat(cli.run("down").exitCode()).isZero();
@@ -199,7 +199,7 @@ final class LocalClusterTest {
         assertThat(cli.run("positions").printed()).doesNotContain("billing");
     }
 
-    private static void keepsKeysInANamedLog(TestCli cli) {
+    private static void keepsKeysInAPartition(TestCli cli) {
         assertThat(cli.run("consume", "--log", "orders").printed()).contains("topic create orders");
         assertThat(cli.run("log", "create", "orders", "--retain-age", "1 week").printed())
                 .contains("records for 7d", "leader");
@@ -220,7 +220,7 @@ final class LocalClusterTest {
         assertThat(cli.run("produce", "--key", "k").printed()).contains("add --log");
     }
 
-    private static void managesANamedLog(TestCli cli, String replicas) {
+    private static void managesAPartition(TestCli cli, String replicas) {
         assertThat(cli.run("log", "create", "orders").exitCode()).isEqualTo(2);
         assertThat(cli.run("log", "create", "orders", "--if-absent").exitCode()).isZero();
         assertThat(cli.run("log", "list").printed()).contains("[0, 2)", replicas);

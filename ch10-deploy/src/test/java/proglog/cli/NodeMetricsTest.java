@@ -59,7 +59,7 @@ final class NodeMetricsTest {
     }
 
     @Test
-    void showsANamedLogWithoutALeader() {
+    void showsAPartitionWithoutALeader() {
         NodeMetrics metrics =
                 NodeMetrics.parse(
                         """
@@ -67,7 +67,7 @@ final class NodeMetricsTest {
                         proglog_logs_has_leader{proglog_log="orders"} 1.0
                         proglog_logs_leading{proglog_log="orders"} 1.0
                         """);
-        NamedLogStatus status = new NamedLogStatus(Map.of("node-0", metrics));
+        PartitionStatus status = new PartitionStatus(Map.of("node-0", metrics));
         StringWriter printed = new StringWriter();
 
         status.table().print(new PrintWriter(printed));
@@ -79,7 +79,7 @@ final class NodeMetricsTest {
     }
 
     @Test
-    void showsANamedLogAsItsLeaderReportsIt() {
+    void showsAPartitionAsItsLeaderReportsIt() {
         NodeMetrics metrics =
                 NodeMetrics.parse(
                         """
@@ -90,7 +90,7 @@ final class NodeMetricsTest {
                         proglog_logs_offset_next{proglog_log="orders"} 9.0
                         proglog_logs_read_records_total{proglog_log="deleted"} 1.0
                         """);
-        NamedLogStatus status = new NamedLogStatus(Map.of("node-0", metrics));
+        PartitionStatus status = new PartitionStatus(Map.of("node-0", metrics));
 
         assertThat(Rows.of(status.table()::print))
                 .hasSize(2)

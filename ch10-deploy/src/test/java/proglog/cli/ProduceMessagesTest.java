@@ -160,7 +160,7 @@ final class ProduceMessagesTest {
                         isFinished.set(true);
                     }
                 };
-        MessageSender sender = MessageSender.toNamedLog(JsonMessages::parse, target);
+        MessageSender sender = MessageSender.toPartition(JsonMessages::parse, target);
 
         assertThat(sender.send(List.of(Bytes.EMPTY, Bytes.utf8("{\"text\":\"a\"}"))))
                 .map(CompletableFuture::join)

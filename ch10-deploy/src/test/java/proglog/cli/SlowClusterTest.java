@@ -130,42 +130,42 @@ final class SlowClusterTest {
         final AtomicBoolean isStaleOnce = new AtomicBoolean();
 
         @Override
-        public void listLogs(ListLogsRequest request, StreamObserver<ListLogsResponse> answers) {
+        public void listLogs(ListLogsRequest request, StreamObserver<ListLogsResponse> responses) {
             var all = ListLogsResponse.newBuilder().addLogs(FIRST);
             if (timesOutOnce.getAndSet(false)) {
-                answers.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
+                responses.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
             } else if (isStaleOnce.getAndSet(false)) {
-                answer(answers, all.setIsStale(true).build());
+                respond(responses, all.setIsStale(true).build());
             } else {
-                answer(answers, all.addLogs(LogInfo.newBuilder().setName("orders:1")).build());
+                respond(responses, all.addLogs(LogInfo.newBuilder().setName("orders:1")).build());
             }
         }
 
         @Override
         public void listGroups(
-                ListGroupsRequest request, StreamObserver<ListGroupsResponse> answers) {
+                ListGroupsRequest request, StreamObserver<ListGroupsResponse> responses) {
             var billing = GroupInfo.newBuilder().setName("billing");
-            answer(answers, ListGroupsResponse.newBuilder().addGroups(billing).build());
+            respond(responses, ListGroupsResponse.newBuilder().addGroups(billing).build());
         }
 
         @Override
-        public void createLog(CreateLogRequest request, StreamObserver<LogInfo> answers) {
-            answers.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
+        public void createLog(CreateLogRequest request, StreamObserver<LogInfo> responses) {
+            responses.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
         }
 
         @Override
-        public void describeLog(DescribeLogRequest request, StreamObserver<LogInfo> answers) {
-            answer(answers, FIRST);
+        public void describeLog(DescribeLogRequest request, StreamObserver<LogInfo> responses) {
+            respond(responses, FIRST);
         }
 
         @Override
-        public void trimLog(TrimLogRequest request, StreamObserver<GetOffsetsResponse> answers) {
-            answer(answers, GetOffsetsResponse.getDefaultInstance());
+        public void trimLog(TrimLogRequest request, StreamObserver<GetOffsetsResponse> responses) {
+            respond(responses, GetOffsetsResponse.getDefaultInstance());
         }
 
-        private static <A> void answer(StreamObserver<A> answers, A answer) {
-            answers.onNext(answer);
-            answers.onCompleted();
+        private static <A> void respond(StreamObserver<A> responses, A response) {
+            responses.onNext(response);
+            responses.onCompleted();
         }
     }
 }

@@ -20,7 +20,7 @@ final class ClusterViewTest {
     private static final ClusterNode B = new ClusterNode("b", "b:8402", "b:8400");
 
     private final List<ClusterNode> voters = new ArrayList<>(List.of(node("a"), B, node("c")));
-    private final Map<String, NodeStatus> answers = new TreeMap<>();
+    private final Map<String, NodeStatus> responses = new TreeMap<>();
     private final List<List<ClusterNode>> asked = new ArrayList<>();
     private final LeadershipHistory history = new LeadershipHistory(new SettableClock());
     private NodeStatus self = Statuses.follower("a", 2, 10);
@@ -32,7 +32,7 @@ final class ClusterViewTest {
                     () -> voters,
                     nodes -> {
                         asked.add(nodes);
-                        return answers;
+                        return responses;
                     },
                     history,
                     new RecentRecords(new InMemoryLog()),
@@ -52,8 +52,8 @@ final class ClusterViewTest {
     @Test
     @Tag("task-10.3")
     void combinesThePeersStatusAndFindsTheLeader() throws InterruptedException {
-        answers.put("b", Statuses.leader("b", 2, Map.of("a", 0L, "c", 7L)));
-        answers.put("c", Statuses.follower("c", 2, 3));
+        responses.put("b", Statuses.leader("b", 2, Map.of("a", 0L, "c", 7L)));
+        responses.put("c", Statuses.follower("c", 2, 3));
 
         ClusterState state = view.now();
 
@@ -69,9 +69,9 @@ final class ClusterViewTest {
     @Tag("task-10.3")
     void keepsTheLastStatusOfAFailedNode() throws InterruptedException {
         NodeStatus last = Statuses.follower("c", 1, 4);
-        answers.put("c", last);
+        responses.put("c", last);
         view.now();
-        answers.clear();
+        responses.clear();
 
         assertThat(seen("c"))
                 .isEqualTo(new ClusterState.Node("c", "c:8400", false, true, 6, Optional.of(last)));
@@ -82,8 +82,8 @@ final class ClusterViewTest {
     @Test
     @Tag("task-10.3")
     void prefersTheLeaderWithTheHigherTerm() throws InterruptedException {
-        answers.put("b", Statuses.leader("b", 2, Map.of()));
-        answers.put("c", Statuses.leader("c", 3, Map.of()));
+        responses.put("b", Statuses.leader("b", 2, Map.of()));
+        responses.put("c", Statuses.leader("c", 3, Map.of()));
 
         assertThat(view.now().leader()).isEqualTo("c");
         assertThat(view.now().term()).isEqualTo(3);
@@ -97,9 +97,9 @@ final class ClusterViewTest {
 
     @Test
     void forgetsFormerVotersButNotItself() throws InterruptedException {
-        answers.put("c", Statuses.follower("c", 2, 3));
+        responses.put("c", Statuses.follower("c", 2, 3));
         view.now();
-        answers.clear();
+        responses.clear();
         voters.clear();
         voters.add(B);
 

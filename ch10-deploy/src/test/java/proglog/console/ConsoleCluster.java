@@ -88,7 +88,7 @@ final class ConsoleCluster implements AutoCloseable {
         return List.copyOf(running.values()).stream();
     }
 
-    /// Waits until a running node may answer for the cluster.
+    /// Waits until a running node may respond for the cluster.
     ConsoleNode leader() {
         Background.until(() -> nodes().anyMatch(ConsoleNode::leads));
         return nodes().filter(ConsoleNode::leads).findAny().orElseGet(this::leader);

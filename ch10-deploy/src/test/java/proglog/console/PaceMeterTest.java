@@ -115,7 +115,7 @@ final class PaceMeterTest {
     }
 
     @Test
-    void countsNamedLogsAlsoWhileOthersAreDeleted() {
+    void countsPartitionsAlsoWhileOthersAreDeleted() {
         Map<String, Long> appended =
                 new HashMap<>(Map.of("deleted", 900L, "reopened", 50L, "busy", 10L));
         try (var _ =

@@ -22,9 +22,9 @@ final class PositionsRouteTest {
     void hasTheConsumersThatLagMostFirst() {
         var _ = log.append(List.of(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY));
 
-        Response answer = new PositionsRoute(_ -> Map.of("a", 3L, "b", 1L), log).read(REQUEST);
+        Response response = new PositionsRoute(_ -> Map.of("a", 3L, "b", 1L), log).read(REQUEST);
 
-        assertThat(answer.body().toUtf8())
+        assertThat(response.body().toUtf8())
                 .isEqualTo(
                         "{\"isKnown\":true,\"count\":2,\"consumers\":["
                                 + "{\"name\":\"b\",\"position\":1,\"lag\":2},"
@@ -33,9 +33,9 @@ final class PositionsRouteTest {
 
     @Test
     void showsNoNegativeLag() {
-        Response answer = new PositionsRoute(_ -> Map.of("a", 9L), log).read(REQUEST);
+        Response response = new PositionsRoute(_ -> Map.of("a", 9L), log).read(REQUEST);
 
-        assertThat(answer.body().toUtf8()).contains("\"position\":9,\"lag\":0");
+        assertThat(response.body().toUtf8()).contains("\"position\":9,\"lag\":0");
     }
 
     @Test

@@ -67,9 +67,11 @@ final class RequestGuardTest {
     void acceptsOnlyItsOwnHostsAndOrigins(String host, String origin, int status)
             throws IOException {
         for (String method : List.of("GET", "POST", "OPTIONS")) {
-            Answer answer = ask(method, host, origin, "");
+            RawResponse response = ask(method, host, origin, "");
 
-            assertThat(answer.status() == 204 ? 200 : answer.status()).as(method).isEqualTo(status);
+            assertThat(response.status() == 204 ? 200 : response.status())
+                    .as(method)
+                    .isEqualTo(status);
         }
     }
 
@@ -87,9 +89,9 @@ final class RequestGuardTest {
     })
     void allowsCorsForOtherConsolesOnly(String origin, @Nullable String shownTo)
             throws IOException {
-        Answer answer = ask("GET", "127.0.0.1:8403", origin, "");
+        RawResponse response = ask("GET", "127.0.0.1:8403", origin, "");
 
-        assertThat(answer.headers().get("access-control-allow-origin")).isEqualTo(shownTo);
+        assertThat(response.headers().get("access-control-allow-origin")).isEqualTo(shownTo);
         assertThat(ask("OPTIONS", "127.0.0.1:8403", origin, "").headers())
                 .matches(headers ->
                         headers.containsKey("access-control-allow-headers") == (shownTo != null));
@@ -107,10 +109,11 @@ final class RequestGuardTest {
     ///
     /// @param status the status code
     /// @param headers by name, in small letters
-    private record Answer(int status, Map<String, String> headers) {}
+    private record RawResponse(int status, Map<String, String> headers) {}
 
     // Uses a socket, because Java's HTTP client does not allow a custom `Host`.
-    private Answer ask(String method, String host, String origin, String site) throws IOException {
+    private RawResponse ask(String method, String host, String origin, String site)
+            throws IOException {
         StringBuilder request = new StringBuilder(method + " / HTTP/1.1\r\nhost: " + host);
         request.append(origin.isEmpty() ? "" : "\r\norigin: " + origin);
         request.append(site.isEmpty() ? "" : "\r\nsec-fetch-site: " + site);
@@ -127,7 +130,7 @@ final class RequestGuardTest {
                 String[] header = lines[i].split(": ", 2);
                 headers.put(header[0].toLowerCase(Locale.ROOT), header[1]);
             }
-            return new Answer(Integer.parseInt(lines[0].split(" ", 3)[1]), headers);
+            return new RawResponse(Integer.parseInt(lines[0].split(" ", 3)[1]), headers);
         }
     }
 }

@@ -48,7 +48,7 @@ final class SettingsRouteTest {
                     c,    404, the cluster has no such node
                     """)
     void asksTheNode(String name, int status, String text) {
-        Response answer =
+        Response response =
                 route.read(
                         new Request(
                                 "GET",
@@ -56,7 +56,7 @@ final class SettingsRouteTest {
                                 Map.of("node", List.of(name)),
                                 Bytes.EMPTY));
 
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.body().toUtf8()).contains(text);
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.body().toUtf8()).contains(text);
     }
 }

@@ -20,7 +20,7 @@ final class StatusServiceTest {
 
     @Test
     void returnsItsStatusAndStoresTheCallersConsole() {
-        List<GetStatusResponse> answers = new ArrayList<>();
+        List<GetStatusResponse> responses = new ArrayList<>();
         List<String> ends = new ArrayList<>();
         StatusService service = new StatusService(() -> status, List.of(), consoles);
 
@@ -28,8 +28,8 @@ final class StatusServiceTest {
                 GetStatusRequest.newBuilder().setConsole("node-1:8413").build(),
                 new StreamObserver<>() {
                     @Override
-                    public void onNext(GetStatusResponse answer) {
-                        answers.add(answer);
+                    public void onNext(GetStatusResponse response) {
+                        responses.add(response);
                     }
 
                     @Override
@@ -43,7 +43,7 @@ final class StatusServiceTest {
                     }
                 });
 
-        assertThat(answers).extracting(StatusCodec::decode).containsExactly(status);
+        assertThat(responses).extracting(StatusCodec::decode).containsExactly(status);
         assertThat(ends).containsExactly("completed");
         assertThat(consoles.hasAddress("node-1:8413")).isTrue();
     }

@@ -9,8 +9,8 @@ import picocli.CommandLine.Spec;
 import proglog.grpc.LogConnection;
 import proglog.named.Topics;
 
-/// The options of a command that is about one log or one topic of a cluster. The values of a named
-/// log come and go as envelopes. Not thread-safe.
+/// The options of a command that is about one log or one topic of a cluster. The values of a
+/// partition come and go as envelopes. Not thread-safe.
 class LogOptions extends ServerOptions {
 
     @Option(
@@ -42,8 +42,8 @@ class LogOptions extends ServerOptions {
         return topic;
     }
 
-    /// Whether the command is about named logs, whose records have keys and headers.
-    boolean isNamed() {
+    /// Whether the command is about partitions, whose records have keys and headers.
+    boolean hasPartitions() {
         return log.isPresent() || topic.isPresent();
     }
 

@@ -19,13 +19,13 @@ import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 
-/// `proglog log move`: moves replicas of named logs off a node, one after the other.
+/// `proglog log move`: moves replicas of partitions off a node, one after the other.
 @Command(
         name = "move",
         mixinStandardHelpOptions = true,
         description =
                 "Moves replicas off a node, which may be permanently down. A new"
-                        + " replica catches up before the old replica is deleted, and the log"
+                        + " replica catches up before the old replica is deleted, and the partition"
                         + " accepts appends meanwhile. If the command is interrupted, the"
                         + " current move continues; run the command again for the remaining"
                         + " logs. The opposite move cancels a move.",
@@ -52,7 +52,7 @@ final class MoveCommand extends ClientCommand {
 
     @Parameters(
             paramLabel = "<name>",
-            description = "The logs to move. Default: all logs with a replica on the node.")
+            description = "The partitions to move. Default: all with a replica on the node.")
     private List<String> names = List.of();
 
     @Option(
@@ -66,7 +66,7 @@ final class MoveCommand extends ClientCommand {
             names = "--to",
             paramLabel = "<node>",
             description =
-                    "The node for the new replicas. Default: for each log, the node"
+                    "The node for the new replicas. Default: for each partition, the node"
                             + " with the fewest replicas.")
     private Optional<String> to = Optional.empty();
 
@@ -82,7 +82,7 @@ final class MoveCommand extends ClientCommand {
         if (!names.isEmpty()) {
             Partitions.leftOutBy(logs.list(), names).forEach(this::note);
         }
-        List<LogInfo> there = asked.stream().filter(this::hasCopy).toList();
+        List<LogInfo> there = asked.stream().filter(this::hasReplica).toList();
         if (there.isEmpty()) {
             note(
                     "'%s' has no replica of %s"
@@ -120,8 +120,8 @@ final class MoveCommand extends ClientCommand {
         return all.getLogsList();
     }
 
-    private boolean hasCopy(LogInfo log) {
-        return log.getCopiesList().stream().anyMatch(copy -> copy.getNode().equals(from));
+    private boolean hasReplica(LogInfo log) {
+        return log.getCopiesList().stream().anyMatch(replica -> replica.getNode().equals(from));
     }
 
     private LogInfo await(Logs logs, LogInfo begun) {
@@ -130,7 +130,7 @@ final class MoveCommand extends ClientCommand {
         Deadline leader = Deadline.after(WITHOUT_LEADER);
         Deadline target = Deadline.after(WITHOUT_LEADER);
 
-        while (hasCopy(log)) {
+        while (hasReplica(log)) {
             if (!progress.pause(PERIOD) || leader.hasPassed()) {
                 throw new OutcomeUnknownException(
                         "the move of '%1$s' goes on, but %2$s; see ./proglog log describe %1$s"
@@ -159,9 +159,9 @@ final class MoveCommand extends ClientCommand {
 
     private void requireUnderWay(LogInfo log, Deadline target) {
         if (log.getCopiesList().stream()
-                .anyMatch(copy ->
-                        copy.getNode().equals(from)
-                                && copy.getRole() != CopyInfo.Role.ROLE_LEAVING)) {
+                .anyMatch(replica ->
+                        replica.getNode().equals(from)
+                                && replica.getRole() != CopyInfo.Role.ROLE_LEAVING)) {
             throw new OutcomeUnknownException(
                     "the move of '%s' was cancelled: %s keeps its replica"
                             .formatted(log.getName(), from));
@@ -176,8 +176,8 @@ final class MoveCommand extends ClientCommand {
 
     private static Optional<String> downTarget(LogInfo log) {
         return log.getCopiesList().stream()
-                .filter(copy -> copy.getRole() == CopyInfo.Role.ROLE_JOINING)
-                .filter(copy -> copy.getProblem().equals("the node is down"))
+                .filter(replica -> replica.getRole() == CopyInfo.Role.ROLE_JOINING)
+                .filter(replica -> replica.getProblem().equals("the node is down"))
                 .map(CopyInfo::getNode)
                 .findAny();
     }
@@ -194,7 +194,7 @@ final class MoveCommand extends ClientCommand {
 
     private static long copied(LogInfo log) {
         return log.getCopiesList().stream()
-                .filter(copy -> copy.getRole() == CopyInfo.Role.ROLE_JOINING)
+                .filter(replica -> replica.getRole() == CopyInfo.Role.ROLE_JOINING)
                 .mapToLong(CopyInfo::getNext)
                 .min()
                 .orElse(log.getNext());

@@ -115,7 +115,7 @@ final class GroupsCommand extends ClientCommand {
             throw new IllegalArgumentException(
                     "--delete needs the name of a group, and no --reset");
         }
-        if ((deletesOffsets || verb.equals("offset-delete")) && !server.isNamed()) {
+        if ((deletesOffsets || verb.equals("offset-delete")) && !server.hasPartitions()) {
             throw new IllegalArgumentException("say which offsets to delete: --topic or --log");
         }
         List<SelectedLog> selected = server.select(cluster);
@@ -206,7 +206,7 @@ final class GroupsCommand extends ClientCommand {
     }
 
     private void reset(Optional<String> name, String to, List<SelectedLog> selected, Logs logs) {
-        if (name.isEmpty() || !server.isNamed()) {
+        if (name.isEmpty() || !server.hasPartitions()) {
             throw new IllegalArgumentException(
                     "--reset needs the name of a group, and --topic or --log");
         }

@@ -99,7 +99,7 @@ final class PositionsCommand extends ClientCommand {
             delete(asked.orElseThrow(), all, cluster);
         } else {
             print(asked.map(Set::of).orElse(known), all);
-            if (!server.isNamed() && name.isEmpty()) {
+            if (!server.hasPartitions() && name.isEmpty()) {
                 WaitNotice.waitFor("the positions of the consumer groups");
                 GroupPositions.of(cluster.cluster(), this::note).ifPresent(this::printAfter);
             }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 ///
 /// @param values by name of the series
 /// @param lag on the leader: how many entries each node is behind
-/// @param logs the values of each named log, by name of the series
+/// @param logs the values of each partition, by name of the series
 /// @param formats the newest format that each node reads, as far as this node knows
 record NodeMetrics(
         Map<String, Long> values,

@@ -17,14 +17,15 @@ import proglog.grpc.WaitNotice;
         mixinStandardHelpOptions = true,
         description = {
             "Prints the role and progress of each node of the local cluster in the default log. The"
-                + " lag is the number of Raft entries that a node is behind, as reported by the"
-                + " leader. Standard error shows the cluster's format and a table of the"
-                + " partitions. While the cluster does not run, the command prints the node of"
-                + " `proglog dev`, if there is one."
+                    + " lag is the number of Raft entries that a node is behind, as reported by the"
+                    + " leader. Standard error shows the cluster's format and a table of the"
+                    + " partitions. While the cluster does not run, the command prints the node of"
+                    + " `proglog dev`, if there is one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all nodes run, none has failed, and every log has a leader",
+            "0:all nodes run, none has failed, and each partition and the default log have a"
+                + " leader",
             "1:not so",
             "2:wrong usage"
         },
@@ -78,7 +79,7 @@ final class StatusCommand extends LocalCommand {
 
         String role() {
             if (metrics.isEmpty()) {
-                return pid.isEmpty() ? "not running" : "no answer";
+                return pid.isEmpty() ? "not running" : "no response";
             }
             return metrics.get().hasFailed() ? "failed" : leads() ? "leader" : "follower";
         }
@@ -139,25 +140,25 @@ final class StatusCommand extends LocalCommand {
         found.forEach(each -> table.add(each.row(lag)));
         table.print(out());
         StandardOutput.requireWritten(out());
-        Map<String, NodeMetrics> answering = new HashMap<>();
-        found.forEach(each -> each.metrics().ifPresent(its -> answering.put(each.name(), its)));
+        Map<String, NodeMetrics> responding = new HashMap<>();
+        found.forEach(each -> each.metrics().ifPresent(its -> responding.put(each.name(), its)));
         // Scripts take each line of standard output for a node.
-        if (answering.values().stream().anyMatch(NodeMetrics::hasTopics)) {
+        if (responding.values().stream().anyMatch(NodeMetrics::hasTopics)) {
             Map<String, Integer> formats = new HashMap<>();
-            for (NodeMetrics node : answering.values()) {
+            for (NodeMetrics node : responding.values()) {
                 node.formats().forEach((name, format) -> formats.merge(name, format, Math::max));
             }
             err().println(new NodeFormats(formats).line());
         }
-        NamedLogStatus named = new NamedLogStatus(answering);
-        if (!named.logs().isEmpty()) {
+        PartitionStatus partitions = new PartitionStatus(responding);
+        if (!partitions.logs().isEmpty()) {
             err().println();
-            named.table().print(err());
+            partitions.table().print(err());
         }
         boolean isHealthy =
                 found.stream().allMatch(NodeState::works)
                         && found.stream().anyMatch(NodeState::leads)
-                        && named.allHaveLeaders();
+                        && partitions.allHaveLeaders();
         return isHealthy ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

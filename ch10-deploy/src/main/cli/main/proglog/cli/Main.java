@@ -136,7 +136,7 @@ public final class Main {
                 "consume",
                 () ->
                         withTopic(
-                                new NamedConsumeCommand(
+                                new TopicConsumeCommand(
                                         new LogOptions(context), context.terminal())));
         commands.put("offsets", () -> withTopic(new TopicOffsetsCommand(new LogOptions(context))));
         commands.put("positions", () -> new PositionsCommand(new LogOptions(context)));
@@ -156,7 +156,7 @@ public final class Main {
         commands.put(
                 "log",
                 () ->
-                        NamedLogCommands.addTo(
+                        PartitionCommands.addTo(
                                 LogCommand.commandLine(StoppedLogs::unpack).setCommandName("log"),
                                 context));
         commands.put("init", () -> InitCommand.commandLine(context));

@@ -17,7 +17,7 @@ import proglog.grpc.LogConnection;
 import proglog.loadbalance.Message;
 import proglog.logs.v1.LogInfo;
 
-/// The options of `produce` that give the records of a named log keys and headers. Not thread-safe.
+/// The options of `produce` that give the records of a partition keys and headers. Not thread-safe.
 final class MessageOptions extends LogOptions {
 
     @Option(
@@ -63,14 +63,14 @@ final class MessageOptions extends LogOptions {
 
     @Override
     public LogConnection connect() throws IOException {
-        if (!isNamed()
+        if (!hasPartitions()
                 && (key.isPresent()
                         || delimiter.isPresent()
                         || nullText.isPresent()
                         || !recordHeaders.isEmpty())) {
-            throw MessageSender.needsNamedLog();
+            throw MessageSender.needsTopic();
         }
-        if (!isNamed() && !readsJson) {
+        if (!hasPartitions() && !readsJson) {
             return super.connect();
         }
         Function<Bytes, Optional<Message>> parser = parser();
@@ -87,8 +87,8 @@ final class MessageOptions extends LogOptions {
         return new Wrapping(
                 log,
                 () ->
-                        isNamed() && log instanceof ClusterConnection cluster
-                                ? MessageSender.toNamedLog(
+                        hasPartitions() && log instanceof ClusterConnection cluster
+                                ? MessageSender.toPartition(
                                         checked(parser, cluster, log().orElseThrow()), log.sender())
                                 : MessageSender.toDefaultLog(parser, log.sender()));
     }

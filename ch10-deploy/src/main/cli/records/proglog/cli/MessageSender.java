@@ -46,7 +46,7 @@ final class MessageSender implements LogConnection.Sender {
                 () -> {});
     }
 
-    static MessageSender toNamedLog(
+    static MessageSender toPartition(
             Function<Bytes, Optional<Message>> parser, LogConnection.Sender log) {
         return new MessageSender(
                 parser,
@@ -70,12 +70,12 @@ final class MessageSender implements LogConnection.Sender {
 
     private static Message requirePlain(Message message) {
         if (message.key().isPresent() || !message.headers().isEmpty() || message.value().isNull()) {
-            throw needsNamedLog();
+            throw needsTopic();
         }
         return message;
     }
 
-    static IllegalArgumentException needsNamedLog() {
+    static IllegalArgumentException needsTopic() {
         return new IllegalArgumentException(
                 "the default log has no keys, headers or null values: add --log or --topic");
     }

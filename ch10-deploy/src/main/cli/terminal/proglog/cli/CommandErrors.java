@@ -42,7 +42,9 @@ final class CommandErrors implements IExecutionExceptionHandler, IParameterExcep
     public int handleExecutionException(
             Exception failure, CommandLine command, ParseResult parsed) {
         Exception known =
-                failure instanceof StatusRuntimeException answer ? Failures.of(answer) : failure;
+                failure instanceof StatusRuntimeException response
+                        ? Failures.of(response)
+                        : failure;
         WaitNotice.end();
         String reason =
                 ConnectionAdvice.addTo(

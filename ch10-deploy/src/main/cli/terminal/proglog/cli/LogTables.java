@@ -12,7 +12,7 @@ import proglog.OffsetRange;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 
-/// Prints the state of named logs.
+/// Prints the state of partitions.
 final class LogTables {
 
     static final String STALE = "this may be stale: no majority of the nodes has confirmed it";
@@ -42,14 +42,14 @@ final class LogTables {
         return log.getCopiesList().stream().map(LogTables::brief).collect(Collectors.joining(", "));
     }
 
-    private static String brief(CopyInfo copy) {
-        if (copy.getRole() != CopyInfo.Role.ROLE_VOTER) {
-            return "%s (%s)".formatted(copy.getNode(), role(copy));
+    private static String brief(CopyInfo replica) {
+        if (replica.getRole() != CopyInfo.Role.ROLE_VOTER) {
+            return "%s (%s)".formatted(replica.getNode(), role(replica));
         }
-        if (copy.getProblem().startsWith("it is catching up")) {
-            return copy.getNode() + " (catching up)";
+        if (replica.getProblem().startsWith("it is catching up")) {
+            return replica.getNode() + " (catching up)";
         }
-        return copy.getNode() + (copy.getProblem().isEmpty() ? "" : " (not working)");
+        return replica.getNode() + (replica.getProblem().isEmpty() ? "" : " (not working)");
     }
 
     /// All about one log, with a row for each replica.
@@ -62,20 +62,22 @@ final class LogTables {
         settings(log).forEach(setting -> facts.add(List.of("config", setting)));
         facts.print(out);
         out.println();
-        Table copies = new Table("node", "role", "next", "problem");
-        for (CopyInfo copy : log.getCopiesList()) {
-            copies.add(
+        Table replicas = new Table("node", "role", "next", "problem");
+        for (CopyInfo replica : log.getCopiesList()) {
+            replicas.add(
                     List.of(
-                            copy.getNode(),
-                            copy.getNode().equals(log.getLeader()) ? "leader" : role(copy),
-                            copy.getProblem().isEmpty() ? String.valueOf(copy.getNext()) : "-",
-                            copy.getProblem()));
+                            replica.getNode(),
+                            replica.getNode().equals(log.getLeader()) ? "leader" : role(replica),
+                            replica.getProblem().isEmpty()
+                                    ? String.valueOf(replica.getNext())
+                                    : "-",
+                            replica.getProblem()));
         }
-        copies.print(out);
+        replicas.print(out);
     }
 
-    private static String role(CopyInfo copy) {
-        return switch (copy.getRole()) {
+    private static String role(CopyInfo replica) {
+        return switch (replica.getRole()) {
             case ROLE_JOINING -> "joining";
             case ROLE_LEAVING -> "leaving";
             default -> "follower";
@@ -86,7 +88,7 @@ final class LogTables {
     static Optional<String> survivors(LogInfo log) {
         List<String> absent =
                 log.getCopiesList().stream()
-                        .filter(copy -> copy.getProblem().equals("the node is down"))
+                        .filter(replica -> replica.getProblem().equals("the node is down"))
                         .map(CopyInfo::getNode)
                         .toList();
         return Optional.of(

@@ -27,17 +27,18 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
         }
 
         boolean isKnown() {
-            return hasLeader() || !nodes(copy -> copy.getProblem().isEmpty()).isEmpty();
+            return hasLeader() || !nodes(replica -> replica.getProblem().isEmpty()).isEmpty();
         }
 
         List<String> inSync() {
-            return nodes(copy ->
-                    copy.getRole() != CopyInfo.Role.ROLE_JOINING && copy.getProblem().isEmpty());
+            return nodes(replica ->
+                    replica.getRole() != CopyInfo.Role.ROLE_JOINING
+                            && replica.getProblem().isEmpty());
         }
 
         /// The number of replicas, without the additional one that a move needs.
         int factor() {
-            return nodes(copy -> copy.getRole() != CopyInfo.Role.ROLE_LEAVING).size();
+            return nodes(replica -> replica.getRole() != CopyInfo.Role.ROLE_LEAVING).size();
         }
 
         boolean isUnderReplicated() {

@@ -28,10 +28,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 
-/// What the commands say about topics and named logs, on a local cluster of one node.
+/// What the commands say about topics and partitions, on a local cluster of one node.
 @Tag("seconds")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class NamedLogCommandsTest {
+final class PartitionCommandsTest {
 
     private TestCli cli;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The named logs of a local cluster, as the metrics of its nodes show them. Immutable.
+/// The partitions of a local cluster, as the metrics of its nodes show them. Immutable.
 ///
 /// @param nodes the metrics of the nodes that respond, by name
-record NamedLogStatus(Map<String, NodeMetrics> nodes) {
+record PartitionStatus(Map<String, NodeMetrics> nodes) {
 
     /// What the node `name` says about a log that it leads.
     private record Leader(String name, Map<String, Long> values) {

@@ -1,5 +1,6 @@
 package proglog.console;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;
@@ -18,9 +19,9 @@ import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
 import proglog.security.Authorizer;
 
-/// `/console/logs` lists the named logs. Below `/console/logs/NAME/` each has the routes that
+/// `/console/logs` lists the partitions. Below `/console/logs/NAME/` each has the routes that
 /// [ConsoleRoutes] has for the records and positions of the default log. Thread-safe.
-record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
+record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
 
     private static final String LIST = "/console/logs";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -29,7 +30,7 @@ record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private record Log(
             String name,
             String leader,
-            List<ReplicaView> copies,
+            @JsonProperty("copies") List<ReplicaView> replicas,
             long first,
             long next,
             long bytes) {}
@@ -37,9 +38,9 @@ record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     /// @param isKnown false while the cluster has no majority to ask; the logs may be stale then
     private record Logs(boolean isKnown, List<Log> logs) {}
 
-    /// The list of a node without named logs.
+    /// The list of a node without topics.
     static Response none() {
-        return ConsoleJson.answer(new Logs(true, List.of()));
+        return ConsoleJson.response(new Logs(true, List.of()));
     }
 
     void addTo(AdminServer admin, Filter guard) {
@@ -59,11 +60,11 @@ record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             List<Log> shown =
                     all.getLogsList().stream()
                             .filter(log -> new Viewer(request, rules).mayRead(log.getName()))
-                            .map(NamedLogRoutes::shown)
+                            .map(PartitionRoutes::shown)
                             .toList();
-            return ConsoleJson.answer(new Logs(!all.getIsStale(), shown));
+            return ConsoleJson.response(new Logs(!all.getIsStale(), shown));
         } catch (LogUnavailableException _) {
-            return ConsoleJson.answer(new Logs(false, List.of()));
+            return ConsoleJson.response(new Logs(false, List.of()));
         }
     }
 
@@ -81,11 +82,11 @@ record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private Response ofLog(Request request) {
         String[] parts = request.path().substring(LIST.length() + 1).split("/", 2);
         boolean appends = request.method().equals("POST");
-        Optional<Channel> copy = logs.channel(parts[0], !appends, Deadline.after(TIMEOUT));
-        if (copy.isEmpty()) {
+        Optional<Channel> replica = logs.channel(parts[0], !appends, Deadline.after(TIMEOUT));
+        if (replica.isEmpty()) {
             return Response.error(404, "there is no such log; see proglog log list");
         }
-        CommitLog log = new RemoteLog(copy.get());
+        CommitLog log = new RemoteLog(replica.get());
         String name = parts.length == 1 ? "" : parts[1];
         if (appends) {
             return name.equals("records")
@@ -93,7 +94,8 @@ record NamedLogRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                     : ConsoleRoutes.readOnly();
         }
         return name.equals("positions")
-                ? new PositionsRoute(_ -> new ConsumerOffsets(copy.get()).all(), log).read(request)
+                ? new PositionsRoute(_ -> new ConsumerOffsets(replica.get()).all(), log)
+                        .read(request)
                 : new RecordRoutes(log, NamedLogs::opened, permits)
                         .byName()
                         .getOrDefault(

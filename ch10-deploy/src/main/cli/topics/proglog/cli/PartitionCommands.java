@@ -20,11 +20,11 @@ import proglog.named.Topics;
 
 /// The commands of `proglog log` that manage single partitions. Those that `proglog topic` has
 /// replaced are hidden, and stay for scripts.
-final class NamedLogCommands {
+final class PartitionCommands {
 
     private static final String EXAMPLES = "%nExamples:%n";
 
-    private NamedLogCommands() {}
+    private PartitionCommands() {}
 
     /// Adds them to `log`, which has chapter 3's commands for files.
     static CommandLine addTo(CommandLine log, CommandContext context) {
@@ -140,7 +140,7 @@ final class NamedLogCommands {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Lists the named logs on which the client has any permission.",
+            description = "Lists the partitions on which the client has any permission.",
             footerHeading = EXAMPLES,
             footer = "  ./proglog log list")
     private static final class ListAll extends ClientCommand {

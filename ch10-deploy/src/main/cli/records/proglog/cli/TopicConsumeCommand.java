@@ -12,9 +12,9 @@ import proglog.grpc.Terminal;
 import proglog.loadbalance.Consumer;
 import proglog.named.NamedLogs;
 
-/// `proglog consume` for named logs and topics, and with `--name` for a consumer whose offset the
+/// `proglog consume` for topics and partitions, and with `--name` for a consumer whose offset the
 /// cluster stores.
-final class NamedConsumeCommand extends ConsumeCommand {
+final class TopicConsumeCommand extends ConsumeCommand {
 
     @Option(
             names = "--name",
@@ -26,7 +26,7 @@ final class NamedConsumeCommand extends ConsumeCommand {
 
     private final LogOptions server;
 
-    NamedConsumeCommand(LogOptions server, Terminal terminal) {
+    TopicConsumeCommand(LogOptions server, Terminal terminal) {
         super(server, terminal);
         this.server = server;
     }
