@@ -16,6 +16,21 @@ record CourseGuard(CourseConsensus<?> consensus, CourseNode<?> node) implements 
         return consensus.stats();
     }
 
+    @Override
+    public boolean hasWork(ConsensusStats stats) {
+        return canApplyMore(stats);
+    }
+
+    /// Whether a leader could apply more without hearing from another node. A Raft need not step
+    /// down without a majority, and a new voter may count before it has caught up. So a leader that
+    /// waits for its followers is healthy, however long it waits.
+    static boolean canApplyMore(ConsensusStats stats) {
+        long voters = stats.lag().size() + 1L;
+        long complete = stats.lag().values().stream().filter(lag -> lag <= 0).count() + 1;
+        long due = 2 * complete > voters ? stats.lastIndex() : stats.commitIndex();
+        return due > stats.appliedIndex();
+    }
+
     // A full disk is an obstacle already, and the node goes on when there is room.
     @Override
     public Duration patience() {
