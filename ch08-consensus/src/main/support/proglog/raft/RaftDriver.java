@@ -281,6 +281,8 @@ public final class RaftDriver implements RaftCore {
             effects.send(successor, new TimeoutNow(currentTerm(), id));
             successor = ServerState.NOBODY;
         }
+        // A leader without a majority stays, and its log must not grow with each retry of a read.
+        reads.forEach(read -> newReads.removeIf(read.request()::equals));
         if (!newReads.isEmpty() && leads() && append(new LogEntry.Blank())) {
             newReads.forEach(request -> reads.add(new Read(request, log().lastIndex())));
         }

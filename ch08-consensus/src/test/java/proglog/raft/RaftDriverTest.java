@@ -147,6 +147,22 @@ final class RaftDriverTest {
     }
 
     @Test
+    void aReadThatIsAskedAgainWaitsForItsFirstEntry() {
+        server.lead();
+        server.commit();
+
+        for (int i = 0; i < 3; i++) {
+            raft.read(7);
+            server.settle();
+        }
+        server.commit();
+        server.settle();
+
+        assertThat(raft.log().lastIndex()).isEqualTo(2);
+        assertThat(server.reads).containsExactly(new ReadIndex.Reply(1, "a", 7, 2));
+    }
+
+    @Test
     void forgetsReadsAndMatchIndexesWithItsTerm() {
         server.lead();
         raft.read(7);
