@@ -183,6 +183,13 @@ public final class Voters implements AutoCloseable {
             return; // it is tried again
         }
         try {
+            if (change instanceof VoterChange.Remove(String name) && hasFailed(name)) {
+                // A leader without a majority, if its Raft lets it stay, needs that vote back.
+                Deadline.after(CHANGE_TIMEOUT).await(consensus.barrier());
+                if (!hasFailed(name)) {
+                    return;
+                }
+            }
             Deadline.after(CHANGE_TIMEOUT)
                     .await(
                             switch (change) {
@@ -196,6 +203,15 @@ public final class Voters implements AutoCloseable {
                 logger.warn(
                         "voters not changed yet, {}: {}; retrying", change, failure.getMessage());
             }
+        }
+    }
+
+    private boolean hasFailed(String name) {
+        lock.lock();
+        try {
+            return failed.contains(name);
+        } finally {
+            lock.unlock();
         }
     }
 

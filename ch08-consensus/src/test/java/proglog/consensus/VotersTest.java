@@ -6,6 +6,7 @@ import static proglog.consensus.ScriptedMembership.member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,26 @@ final class VotersTest {
 
         membership.tell(new Failed(member("d")));
 
+        awaitVoters(A, B, C);
+    }
+
+    @Test
+    void aLeaderWithoutAMajorityRemovesNoFailedNode() {
+        consensus.lead(1);
+        List.of("b", "c", "d").forEach(name -> membership.tell(new Joined(member(name))));
+        Background.until(() -> consensus.nodes().size() == 4);
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<Void> majority = new CompletableFuture<>();
+        consensus.onBarrier(() -> {
+            asked.complete(null);
+            return majority;
+        });
+
+        membership.tell(new Failed(member("d")));
+        Background.until(asked::isDone);
+        assertThat(consensus.nodes()).hasSize(4);
+
+        majority.complete(null);
         awaitVoters(A, B, C);
     }
 

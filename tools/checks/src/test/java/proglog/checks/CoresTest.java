@@ -26,7 +26,7 @@ final class CoresTest {
                     new Limit("ch05-security", 14, 1300),
                     new Limit("ch06-observability", 13, 1400),
                     new Limit("ch07-discovery", 13, 1150),
-                    new Limit("ch08-consensus", 18, 2600),
+                    new Limit("ch08-consensus", 18, 2620),
                     new Limit("ch09-loadbalance", 12, 1550),
                     new Limit("ch10-deploy", 12, 1650));
 
