@@ -88,12 +88,13 @@ final class ExamTest {
         assertThat(learn(0, "exam --second"))
                 .containsSubsequence(
                         "14 of 14",
+                        "PASSED",
                         "appends/s",
                         "\nyours ",
                         "\nmodel answer ",
                         "\nsecond answer ",
                         "\nproduction ",
-                        "PASSED");
+                        "Three rungs");
         assertThat(project().workbook().progress().get(StageProgress.EXAM_PASSED)).isPresent();
         assertThat(project().folder().resolve("data/exam")).doesNotExist();
     }

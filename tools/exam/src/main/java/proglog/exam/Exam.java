@@ -3,7 +3,6 @@ package proglog.exam;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,20 +18,34 @@ record Exam(Plan plan, PrintStream out) {
     private static final boolean CAN_PAUSE =
             !System.getProperty("os.name", "").startsWith("Windows");
 
-    /// Returns whether the reader's cluster is correct.
-    ///
-    /// @throws IOException if the exam cannot go on, through no fault of that cluster
-    boolean run() throws IOException, InterruptedException {
-        if (!survivesFaults() || (plan.isScored() && !score())) {
-            return false;
+    /// How an exam has ended.
+    enum Outcome {
+        PASSED,
+        FAILED,
+        /// The reader has passed, but a line of the scorecard is missing.
+        INCOMPLETE
+    }
+
+    /// @throws IOException if the exam reaches no verdict, through no fault of the reader's cluster
+    Outcome run() throws IOException, InterruptedException {
+        if (!survivesFaults()) {
+            return Outcome.FAILED;
         }
+        if (plan.isScored()) {
+            return score();
+        }
+        pass();
+        return Outcome.PASSED;
+    }
+
+    // ./learn records the reader's success when it sees this line.
+    private void pass() {
         out.println(
                 """
 
                 PASSED: every acknowledged record is on every node, once and in its place.
                 The exam cannot see a missing sync or a rare race, so ./learn check must stay green.\
                 """);
-        return true;
     }
 
     private boolean survivesFaults() throws IOException, InterruptedException {
@@ -57,44 +70,73 @@ record Exam(Plan plan, PrintStream out) {
     }
 
     // The measured cluster is checked, too: some mistakes need a high load.
-    private boolean score() throws IOException, InterruptedException {
-        out.println("score: one cluster after the other, each with the model answer's client");
-        Function<ClientConfig, Client> clients = plan.model().clients();
-        List<Scorecard.Line> lines = new ArrayList<>();
+    private Outcome score() throws InterruptedException {
+        out.printf(
+                "load: your three nodes and %s of the model answer's clients%s%n",
+                ScoreRun.CALLERS, plan.isQuick() ? "" : ", for about a minute");
+        Function<ClientConfig, Client> clients;
+        Optional<Scorecard.Line> own;
+        try {
+            clients = plan.model().clients();
+            own = checkedScore(clients);
+        } catch (IOException failure) {
+            pass();
+            out.printf(
+                    "The exam could not set up its load, so this run has no score: %s%n",
+                    failure.getMessage());
+            return Outcome.INCOMPLETE;
+        }
+        if (own.isEmpty()) {
+            return Outcome.FAILED;
+        }
+        pass();
+        return compare(own.get(), clients);
+    }
+
+    // Empty if the reader's cluster has failed.
+    private Optional<Scorecard.Line> checkedScore(Function<ClientConfig, Client> clients)
+            throws IOException, InterruptedException {
         try (Sitting sitting = open(plan.reader())) {
             Verdict verdict = new Verdict(sitting);
+            Optional<Scorecard.Line> line = Optional.empty();
             try {
-                lines.add(new ScoreRun(sitting, plan.isQuick()).run(plan.reader().name(), clients));
+                line =
+                        Optional.of(
+                                new ScoreRun(sitting, plan.isQuick())
+                                        .run(plan.reader().name(), clients));
             } catch (IOException failure) {
                 verdict.add(failure);
             }
-            if (!isCorrect(verdict.story(), sitting)) {
-                return false;
-            }
+            return isCorrect(verdict.story(), sitting) ? line : Optional.empty();
         }
+    }
+
+    private Outcome compare(Scorecard.Line own, Function<ClientConfig, Client> clients)
+            throws InterruptedException {
+        out.printf(
+                "%nHere is your score. Our clusters follow%s; Ctrl-C skips them.%n%n",
+                plan.isQuick() ? "" : ", in about a minute each");
+        Scorecard card = Scorecard.begin(own, out);
         for (Entrant other : plan.others()) {
-            try (Sitting sitting = open(other)) {
-                lines.add(new ScoreRun(sitting, plan.isQuick()).run(other.name(), clients));
-            } catch (IOException failure) {
-                throw new IOException(
-                        "cannot measure '%s': %s\nits files are in %s"
-                                .formatted(other.name(), failure.getMessage(), folder(other)),
-                        failure);
-            }
+            card.add(
+                    other.name(),
+                    folder(other),
+                    () -> {
+                        try (Sitting sitting = open(other)) {
+                            return new ScoreRun(sitting, plan.isQuick()).run(other.name(), clients);
+                        }
+                    });
         }
-        out.printf("%n%s%n", new Scorecard(lines).text());
+        card.end();
         if (plan.isQuick()) {
             out.println(
                     "--quick measures JVMs that have not warmed up, so these figures are low, and"
                             + " yours, the first, most of all");
         }
-        return true;
+        return card.isComplete() ? Outcome.PASSED : Outcome.INCOMPLETE;
     }
 
     private Sitting open(Entrant entrant) throws IOException {
-        out.printf(
-                "  measuring: %s%s%n",
-                entrant.name(), plan.isQuick() ? "" : ", for about a minute");
         return Sitting.open(entrant.withFlagsOf(plan.flags()), folder(entrant));
     }
 

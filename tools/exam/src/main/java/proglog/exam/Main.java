@@ -9,7 +9,8 @@ import java.util.logging.Logger;
 
 /// Runs the exam of the [Plan] in the file that its argument names.
 ///
-/// Exit codes: 0 passed, 1 failed, 2 the exam cannot go on, and a line says why.
+/// Exit codes: 0 passed, 1 failed, 2 the exam cannot go on, 3 passed with an incomplete scorecard.
+/// For the last two, a line says why.
 final class Main {
 
     private Main() {}
@@ -27,7 +28,12 @@ final class Main {
                         }));
         Thread.ofPlatform().daemon().name("learn-watch").start(Main::endWithLearn);
         try {
-            System.exit(new Exam(Plan.read(Path.of(arguments[0])), out).run() ? 0 : 1);
+            System.exit(
+                    switch (new Exam(Plan.read(Path.of(arguments[0])), out).run()) {
+                        case PASSED -> 0;
+                        case FAILED -> 1;
+                        case INCOMPLETE -> 3;
+                    });
         } catch (IOException | IllegalStateException failure) {
             errors.println("learn: the exam cannot go on: " + failure.getMessage());
             System.exit(2);

@@ -37,7 +37,7 @@ record Plan(
         try (Reader text = Files.newBufferedReader(file)) {
             plan.load(text);
         }
-        Entrant model = answer("model answer", get(plan, "model"), OWN_RAFT);
+        Entrant model = answer(Scorecard.MODEL, get(plan, "model"), OWN_RAFT);
         Stream<Entrant> second =
                 Stream.ofNullable(plan.getProperty("second"))
                         .map(classPath -> answer("second answer", classPath, OWN_RAFT));

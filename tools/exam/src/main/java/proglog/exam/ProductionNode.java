@@ -26,7 +26,7 @@ record ProductionNode(Agent agent) implements RunningNode {
     static Entrant entrant(List<Path> classPath, Path acl) {
         List<String> flags = List.of("-D" + ACL + "=" + acl);
         return new Entrant(
-                "production",
+                Scorecard.PRODUCTION,
                 new NodeProgram(ProductionNode.class.getName(), classPath, flags),
                 true);
     }

@@ -3,6 +3,7 @@ package proglog.learn;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -120,15 +121,33 @@ record ExamCommand(Project project, PrintStream out) {
             plan.store(text, null);
         }
         Folders.emptied(folder);
-        int exitCode = start(exam, file);
-        if (exitCode == 0) {
-            Files.delete(Folders.emptied(folder));
-            project.workbook()
-                    .progress()
-                    .put(StageProgress.EXAM_PASSED, plan.getProperty("seed", ""));
-            nameChangedChapters();
+        Process process = start(exam, file);
+        boolean hasPassed = relay(process, plan.getProperty("seed", ""));
+        int exitCode = process.onExit().join().exitValue(); // its output has ended
+        if (!hasPassed) {
+            return exitCode == 0 ? 2 : exitCode; // the reader's client may call System.exit
         }
-        return exitCode;
+        if (exitCode == 0) { // otherwise the files tell why one of our clusters has failed
+            Files.delete(Folders.emptied(folder));
+        }
+        nameChangedChapters();
+        return 0;
+    }
+
+    // Records the verdict before it is shown, so that nothing that follows can take it away.
+    private boolean relay(Process exam, String seed) throws IOException {
+        boolean hasPassed = false;
+        try (BufferedReader lines = exam.inputReader()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith("PASSED: ")) {
+                    project.workbook().progress().put(StageProgress.EXAM_PASSED, seed);
+                    hasPassed = true;
+                }
+                out.println(line);
+                out.flush();
+            }
+        }
+        return hasPassed;
     }
 
     // The exam sees no missing sync, and ./learn check alone goes on with the next open stage.
@@ -192,7 +211,7 @@ record ExamCommand(Project project, PrintStream out) {
         }
     }
 
-    private int start(ClassPath exam, Path plan) throws IOException {
+    private Process start(ClassPath exam, Path plan) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -205,13 +224,7 @@ record ExamCommand(Project project, PrintStream out) {
         out.flush();
         Process process = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process)));
-        try {
-            process.getInputStream().transferTo(out);
-            return process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StuckException("interrupted", e);
-        }
+        return process;
     }
 
     // The exam ends its nodes when its input ends. Windows would kill it at once for a signal.
