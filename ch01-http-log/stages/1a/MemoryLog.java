@@ -35,6 +35,6 @@ public final class MemoryLog implements Log {
 
     @Override
     public boolean await(long offset, Duration timeout) throws InterruptedException {
-        throw new UnsupportedOperationException("stage 1d");
+        throw new UnsupportedOperationException("stage waiting");
     }
 }

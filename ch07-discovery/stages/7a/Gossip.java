@@ -15,24 +15,24 @@ public final class Gossip implements GossipNode {
     /// @throws IOException if the port is taken
     public static Gossip start(String name, int udpPort, List<InetSocketAddress> seeds, String tag)
             throws IOException {
-        throw new UnsupportedOperationException("stage 7e");
+        throw new UnsupportedOperationException("stage udp");
     }
 
     /// The address and the port that the socket has got.
     @Override
     public InetSocketAddress address() {
-        throw new UnsupportedOperationException("stage 7e");
+        throw new UnsupportedOperationException("stage udp");
     }
 
     /// A copy of the living members' tags by name, this node included.
     @Override
     public Map<String, String> members() {
-        throw new UnsupportedOperationException("stage 7e");
+        throw new UnsupportedOperationException("stage udp");
     }
 
     /// Closes the socket and ends the thread. The others notice that as they notice a crash.
     @Override
     public void close() {
-        throw new UnsupportedOperationException("stage 7e");
+        throw new UnsupportedOperationException("stage udp");
     }
 }

@@ -63,7 +63,7 @@ public final class MyRaft implements RaftServer {
 
     @Override
     public boolean propose(LogEntry.Content content) {
-        throw new UnsupportedOperationException("stage 8s");
+        throw new UnsupportedOperationException("stage replication");
     }
 
     private void writeTerm(long newTerm, String vote) {

@@ -44,12 +44,12 @@ public final class SecureNode implements ProbedNode {
 
     @Override
     public boolean isLive() {
-        throw new UnsupportedOperationException("stage 10l");
+        throw new UnsupportedOperationException("stage health");
     }
 
     @Override
     public boolean isReady() throws InterruptedException {
-        throw new UnsupportedOperationException("stage 10l");
+        throw new UnsupportedOperationException("stage health");
     }
 
     @Override

@@ -1,10 +1,11 @@
 // The words of all chapters, in one list.
-import { chapters, nameOf, placeOf, read } from './pages.js'
+import { chapters, lessons, placeOf, read } from './pages.js'
 
 const SECTION = /^## New words\n([\s\S]*?)(?=^## |\n*(?![\s\S]))/m
 
 function entries(chapter) {
   const section = SECTION.exec(read(chapter))
+  if (!section && !chapters.includes(chapter)) return []
   if (!section) throw new Error(`${chapter}: no section '## New words'`)
   const found = []
   for (const line of section[1].replace(/\n {2,}(?=\S)/g, ' ').split('\n')) {
@@ -20,10 +21,10 @@ function entries(chapter) {
 const letters = (word) => word.replace(/[`*]/g, '').toLowerCase()
 
 export function glossary(relink) {
-  const all = chapters.flatMap(entries).sort((a, b) => letters(a.word).localeCompare(letters(b.word)))
+  const all = lessons.flatMap(entries).sort((a, b) => letters(a.word).localeCompare(letters(b.word)))
   const lines = all.map(({ word, meaning, chapter }) => {
     const said = relink(meaning, chapter)
-    const number = nameOf(chapter).replace(/ ·.*/, '')
+    const number = Number(chapter.slice(2, 4))
     return `**${word.charAt(0).toUpperCase()}${word.slice(1)}**: ${said} [chapter ${number}](/${placeOf(chapter).replace(/index$/, '')}#new-words){.where}\n`
   })
   return `# Glossary\n\nThe words that the chapters introduce, ${all.length} of them, each with its chapter.\n\n${lines.join('\n')}`

@@ -55,10 +55,20 @@ const RUN = [
 const MEASURED = ['docs/performance.md', 'docs/development/torture.md', 'docs/development/mutations.md']
 const placed = new Set([...RUN, ...MEASURED, 'docs/architecture.md'])
 
+// A chapter's pages: the main road, the exam, the full road, the side trips, and the production version.
+const RANKS = { exam: -2, 'full-road': -1, production: 1 }
+const rank = (page) => RANKS[page.split('/')[1]] ?? 0
+export const lessons = chapters.flatMap((file) => [
+  file,
+  ...readmes(dirname(file), /^(?!mine$|target$)/)
+    .filter((page) => !placed.has(page))
+    .sort((a, b) => rank(a) - rank(b)),
+])
+
 // A group of the navigation: a title and pages, which are files of the repository or made by the build ("/glossary").
 export const groups = [
   { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
-  { text: 'Chapters', pages: chapters.flatMap((file) => [file, ...readmes(dirname(file), /^(from-scratch|guided|exam|kafka-lesson)$/)]) },
+  { text: 'Chapters', pages: lessons },
   { text: 'More tasks', collapsed: true, pages: tasks },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'Run it', pages: ['/commands', ...RUN] },

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/// A chapter's core, its `src/main/java`, stays small enough to be read whole, and its README leads
+/// A chapter's core, its `src/main/java`, stays small enough to be read whole, and its pages lead
 /// to each file. A `package-info` does not count.
 final class CoresTest {
 
@@ -64,17 +65,23 @@ final class CoresTest {
     @FieldSource("LIMITS")
     void itsReadmeLinksEachFile(Limit limit) throws IOException {
         Path folder = repository.root().resolve(limit.chapter());
-        List<Path> linked =
-                MarkdownFile.read(folder.resolve("README.md")).links().stream()
+        List<Path> linked = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder, 2)) {
+            for (Path page : files.filter(file -> file.endsWith("README.md")).toList()) {
+                MarkdownFile.read(page).links().stream()
                         .filter(link -> !link.contains(":"))
-                        .map(link -> folder.resolve(link.replaceFirst("#.*", "")).normalize())
-                        .toList();
+                        .map(link -> page.resolveSibling(link.replaceFirst("#.*", "")).normalize())
+                        .forEach(linked::add);
+            }
+        }
 
         assertThat(
                         core(limit.chapter()).stream()
                                 .filter(file -> !linked.contains(file))
                                 .map(repository::name))
-                .as("link these in %s/README.md, under 'Read in this order'", limit.chapter())
+                .as(
+                        "link these in %s/production/README.md, under 'Read in this order'",
+                        limit.chapter())
                 .isEmpty();
     }
 

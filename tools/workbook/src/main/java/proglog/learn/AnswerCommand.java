@@ -53,7 +53,7 @@ record AnswerCommand(Project project, PrintStream out) {
                     });
             out.printf("all of its files are in %s%n", project.root().relativize(folder));
         }
-        out.printf("./learn solution %s --take puts it into your project%n", stage.id());
+        out.printf("./learn solution %s --take puts it into your project%n", stage.shortName());
         return 0;
     }
 
@@ -84,7 +84,7 @@ record AnswerCommand(Project project, PrintStream out) {
                 out.printf("your previous files are saved in %s%n", project.shown(folder)));
         out.printf(
                 "your project has the model answer of stage %s now%n",
-                Stage.ids(Stage.latest(stages)));
+                Stage.names(Stage.latest(stages)));
         return new StageProgress(project, out).next();
     }
 

@@ -5,10 +5,15 @@ import java.nio.file.Path;
 /// What a reader is asked to write, and can have checked: a [Stage] or an [Exercise].
 interface Assignment {
 
-    /// What the reader types: `3b`, `3.2`.
+    /// Its code, which names its files and its stored progress: `3b`, `3.2`.
     String id();
 
-    /// Its name in a sentence: `stage 3b`, `task 3.2`.
+    /// What the reader types: `power-cut`, `3.2`.
+    default String shortName() {
+        return id();
+    }
+
+    /// Its name in a sentence: `stage power-cut`, `task 3.2`.
     String name();
 
     Chapter chapter();

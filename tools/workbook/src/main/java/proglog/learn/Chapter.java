@@ -44,6 +44,15 @@ record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter
         return module.equals(folder) ? List.of(main.resolve("java")) : Folders.list(main);
     }
 
+    /// The pages that may have stages, from its folder: its README, and those of its directories.
+    List<String> pages() {
+        return Stream.concat(Stream.of(folder), Folders.list(folder).stream())
+                .map(place -> place.resolve(Section.README))
+                .filter(Files::exists)
+                .map(page -> name(folder, page))
+                .toList();
+    }
+
     /// What its tests run on.
     ClassPath classPath() {
         return modules().stream().map(ClassPath::of).reduce(ClassPath::and).orElseThrow();

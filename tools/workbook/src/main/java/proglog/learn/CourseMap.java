@@ -12,47 +12,56 @@ import java.util.regex.Pattern;
 /// takes, and which stages it needs. Immutable.
 ///
 /// A way is the main road, what the full road adds to the main road, or a side trip. The order of
-/// the stages on a road is that of the lessons.
+/// the stages on a road is that of the chapters, and within a chapter that of the lines.
 record CourseMap(List<Stage> stages, Map<String, Place> places) {
 
     static final String MAIN = "main road";
     static final String FULL = "full road";
 
-    private static final String FILE = "tools/course/map.txt";
+    static final String FILE = "tools/course/map.txt";
     private static final String TRIP = "side trip: ";
     private static final Pattern PLACE =
-            Pattern.compile("(\\w+) +(\\d+)(?: +needs((?: +\\d\\w+)+))?(?: +from +(\\w+))?");
+            Pattern.compile(
+                    "(\\w+) +([a-z][a-z0-9-]*) +(\\d+)(?: +needs((?: +\\d\\w+)+))?(?: +from"
+                        + " +(\\w+))?");
 
     /// One line of the map.
     ///
     /// @param way [#MAIN], [#FULL], or the name of a side trip
     /// @param origin the stage that this one was a part of in an earlier version
-    record Place(String way, int minutes, List<String> needs, Optional<String> origin) {}
+    record Place(
+            String name, String way, int minutes, List<String> needs, Optional<String> origin) {}
 
     static CourseMap of(Course course) {
-        Path file = course.root().resolve(FILE);
+        return new CourseMap(course.stages(), places(course.root(), ""));
+    }
+
+    /// The lines whose codes begin with `prefix`, in order and by their codes.
+    static Map<String, Place> places(Path root, String prefix) {
+        Path file = root.resolve(FILE);
         Map<String, Place> places = new LinkedHashMap<>();
         String way = MAIN;
         for (String line : Chapter.read(file).lines().map(String::strip).toList()) {
-            Matcher place = PLACE.matcher(line);
-            if (place.matches()) {
-                places.put(place.group(1), place(way, place));
-            } else if (line.equals(MAIN) || line.equals(FULL) || line.startsWith(TRIP)) {
+            if (line.equals(MAIN) || line.equals(FULL) || line.startsWith(TRIP)) {
                 way = line.replace(TRIP, "");
-            } else if (!line.isEmpty() && !line.startsWith("#")) {
-                throw new StuckException("%s has an invalid line: %s".formatted(FILE, line));
+            } else if (line.startsWith(prefix) && !line.isEmpty() && !line.startsWith("#")) {
+                Matcher place = PLACE.matcher(line);
+                if (!place.matches() || places.put(place.group(1), place(way, place)) != null) {
+                    throw new StuckException("%s has an invalid line: %s".formatted(FILE, line));
+                }
             }
         }
-        return new CourseMap(course.stages(), places);
+        return places;
     }
 
     private static Place place(String way, Matcher line) {
-        String needs = line.group(3);
+        String needs = line.group(4);
         return new Place(
+                line.group(2),
                 way,
-                Integer.parseInt(line.group(2)),
+                Integer.parseInt(line.group(3)),
                 needs == null ? List.of() : List.of(needs.strip().split(" +")),
-                Optional.ofNullable(line.group(4)));
+                Optional.ofNullable(line.group(5)));
     }
 
     Place place(Stage stage) {

@@ -97,7 +97,7 @@ record ExamCommand(Project project, PrintStream out) {
                 project.required()
                         .files()
                         .below(ProjectFiles.JAVA + "mylog/node/Node.java")
-                        .having("UnsupportedOperationException(\"stage 10a\")");
+                        .having("UnsupportedOperationException(\"stage ");
         if (!unwritten.texts().isEmpty()) {
             throw new StuckException(
                     "the exam runs your node of stages 10a to 10c; ./learn names your next step");

@@ -92,7 +92,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
     List<String> explanation() {
         List<String> lines = new ArrayList<>(firstFailure());
         lines.add("read again: " + assignment.section().in(assignment.chapter()));
-        lines.add("stuck? ./learn hint " + assignment.id());
+        lines.add("stuck? ./learn hint " + assignment.shortName());
         return lines;
     }
 

@@ -28,10 +28,10 @@ record HintCommand(Workbook workbook, PrintStream out) {
         out.println();
         out.println(
                 number < hints.size()
-                        ? "not enough? ./learn hint " + assignment.id()
+                        ? "not enough? ./learn hint " + assignment.shortName()
                         : "that was the last hint; ./learn solution %s shows %s"
                                 .formatted(
-                                        assignment.id(),
+                                        assignment.shortName(),
                                         assignment instanceof Stage
                                                 ? "the model answer"
                                                 : "the reference's method"));

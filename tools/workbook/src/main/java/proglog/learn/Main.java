@@ -7,6 +7,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// `./learn`: what the commands are called, and the class of each.
 ///
@@ -63,6 +65,9 @@ public final class Main {
               mutate [3 [names]]   run mutation tests of the stages' checks on the model answer
             """;
 
+    private static final Set<String> TAKE_A_STAGE =
+            Set.of("check", "run", "hint", "solution", "reset", "prove");
+
     private final Course course;
     private final Workbook workbook;
     private final PrintStream out;
@@ -105,6 +110,31 @@ public final class Main {
         List<String> rest = new ArrayList<>(args.subList(Math.min(1, args.size()), args.size()));
         boolean isDebugged =
                 (command.equals("check") || command.equals("carry")) && rest.remove("--debug");
+        return run(command, withCodes(command, rest), isDebugged);
+    }
+
+    // Puts the codes of stages in the place of their names. The arguments of a program stay.
+    private List<String> withCodes(String command, List<String> words) {
+        if (words.isEmpty() || !TAKE_A_STAGE.contains(command)) {
+            return words;
+        }
+        List<String> coded = new ArrayList<>(words);
+        if (StageNames.isName(words.getFirst()) && !words.getFirst().equals("all")) {
+            StageNames names = new StageNames(course.stages());
+            coded = new ArrayList<>(names.joined(words));
+            coded.set(0, names.required(coded.getFirst()).id());
+        }
+        List<String> later = coded.subList(1, coded.size());
+        return Stream.concat(
+                        Stream.of(coded.getFirst()),
+                        (command.equals("solution") && !coded.getFirst().contains(".")
+                                        ? withCodes(command, later)
+                                        : later)
+                                .stream())
+                .toList();
+    }
+
+    private int run(String command, List<String> rest, boolean isDebugged) {
         requireNoMore(command, rest);
         return switch (command) {
             case "" ->

@@ -52,7 +52,7 @@ record ProjectUpdate(Project project, PrintStream out) {
                 project.shown(project.folder()), added.size());
         added.forEach(name -> out.printf("  added %s%n", name));
         if (!newer.isEmpty()) {
-            out.printf("new to your project: stage %s%n", Stage.ids(newer));
+            out.printf("new to your project: stage %s%n", Stage.names(newer));
         }
         addFlags();
     }

@@ -17,7 +17,7 @@ record Result(
         String trial, String testClass, String test, String display, Optional<Failure> failure) {
 
     private static final Pattern UNWRITTEN =
-            Pattern.compile("UnsupportedOperationException: stage \\d+[a-z]");
+            Pattern.compile("UnsupportedOperationException: stage \\w");
     private static final Pattern WORDS =
             Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 

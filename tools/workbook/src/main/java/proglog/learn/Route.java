@@ -32,14 +32,12 @@ final class Route {
     private static final String GREEN = "green.";
     private static final String UNCHECKED = "unchecked.";
 
-    /// A Raft runs a cluster without this stage.
-    private static final String SNAPSHOTS = "8w";
-
     private final Progress progress;
     private final Answers answers;
     private final CourseMap map;
     private final ProjectFiles files;
     private final List<Stage> missing;
+    private final List<Stage> essentialRaft;
     private final Map<String, State> states = new HashMap<>();
 
     Route(Project project) {
@@ -48,6 +46,13 @@ final class Route {
         this.map = CourseMap.of(project.workbook().course());
         this.files = project.files();
         this.missing = project.missingStages();
+        this.essentialRaft =
+                map
+                        .withNeeds(
+                                map.stages().stream().filter(stage -> !stage.isOfRaft()).toList())
+                        .stream()
+                        .filter(Stage::isOfOwnRaft)
+                        .toList();
     }
 
     CourseMap map() {
@@ -162,8 +167,9 @@ final class Route {
         return isComplete(Stage::isOfGuidedRaft) || hasOwnRaft();
     }
 
+    // A Raft runs a cluster without the stages that nothing else needs, such as snapshots.
     private boolean hasOwnRaft() {
-        return isComplete(stage -> stage.isOfOwnRaft() && !stage.id().equals(SNAPSHOTS));
+        return isComplete(essentialRaft::contains);
     }
 
     /// Whether the reader's Raft is the one from an empty class.

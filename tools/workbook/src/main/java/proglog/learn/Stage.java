@@ -1,19 +1,22 @@
 package proglog.learn;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A step of the reader's own project: a heading in a chapter's lesson, and a test class of the
-/// same name. Immutable.
+/// A step of the reader's own project: a line of the map, a heading in a lesson, and a test class.
+/// Immutable.
 ///
-/// @param id `3b`
+/// @param id its code, `3b`
+/// @param shortName `power-cut`
 /// @param task the task that it is, if it is a part of guided Raft
 /// @param remark what its heading says in parentheses: `side trip`, `needs Docker`, or nothing
 /// @param writes the files and folders that it has to itself; none if it is written in the rest of
@@ -21,59 +24,90 @@ import java.util.regex.Pattern;
 record Stage(
         Chapter chapter,
         String id,
+        String shortName,
         Section section,
         Optional<TaskId> task,
         String remark,
         List<String> writes)
         implements Assignment {
 
-    /// What the name of a stage looks like.
+    /// What the code of a stage looks like.
     static final Pattern ID = Pattern.compile("(?i)0?(\\d{1,2})([a-z])");
 
-    private static final String OWN_RAFT = "from-scratch/README.md";
-    private static final List<String> PAGES = List.of("guided/README.md", OWN_RAFT, Section.README);
+    private static final String OWN_RAFT = ProjectFiles.JAVA + "mylog/raft/";
 
     // It begins with a literal, so Java skips through a lesson instead of trying each character.
     private static final Pattern HEADING =
             Pattern.compile(
-                    "(?m)# Stage (?<=^#{1,6} Stage )((\\d{1,2}[a-z]): (.*?)"
+                    "(?m)# Stage (?<=^#{1,6} Stage )(([a-z0-9-]+): (.*?)"
                             + "(?: \\((side trip|needs [^)]+)\\))?) *$"
                             + "(?:\\s*<!-- writes: (.+?) -->)?");
 
-    private static final Pattern RUN = Pattern.compile("\\./learn run \\d+[^`\\n&>|#]*");
+    private static final Pattern RUN = Pattern.compile("\\./learn run \\w[^`\\n&>|#]*");
 
-    /// The stages of `chapter` in order.
+    /// The stages of `chapter` in the order of the map. Guided Raft comes first, because it can
+    /// take the place of the other Raft.
     static List<Stage> of(Chapter chapter) {
-        return PAGES.stream().flatMap(page -> on(chapter, page).stream()).toList();
-    }
-
-    private static List<Stage> on(Chapter chapter, String page) {
-        Path file = chapter.folder().resolve(page);
-        if (!Files.exists(file)) {
+        Map<String, MatchResult> headings = new HashMap<>();
+        Map<String, String> pages = new HashMap<>();
+        for (String page : chapter.pages()) {
+            for (MatchResult heading :
+                    HEADING.matcher(Chapter.read(chapter.folder().resolve(page)))
+                            .results()
+                            .toList()) {
+                headings.put(heading.group(2), heading);
+                if (pages.put(heading.group(2), page) != null) {
+                    throw new StuckException(
+                            "%s has two headings for stage %s"
+                                    .formatted(chapter.name(), heading.group(2)));
+                }
+            }
+        }
+        if (headings.isEmpty()) {
             return List.of();
         }
-        return HEADING.matcher(Chapter.read(file))
-                .results()
-                .map(heading -> of(chapter, page, heading))
+        List<Stage> stages = new ArrayList<>();
+        CourseMap.places(chapter.folder().resolve(".."), String.valueOf(chapter.number()))
+                .forEach((id, place) -> {
+                    String key = headings.containsKey(id) ? id : place.name();
+                    MatchResult heading = headings.remove(key);
+                    if (heading != null) {
+                        stages.add(
+                                of(
+                                        chapter,
+                                        id,
+                                        place.name(),
+                                        pages.getOrDefault(key, ""),
+                                        heading));
+                    }
+                });
+        if (!headings.isEmpty()) {
+            throw new StuckException(
+                    "%s has no line for stage %s"
+                            .formatted(CourseMap.FILE, String.join(", ", headings.keySet())));
+        }
+        return stages.stream()
+                .sorted(Comparator.comparing(stage -> !stage.isOfGuidedRaft()))
                 .toList();
     }
 
-    private static Stage of(Chapter chapter, String page, MatchResult heading) {
+    private static Stage of(
+            Chapter chapter, String id, String name, String page, MatchResult heading) {
         return new Stage(
                 chapter,
-                heading.group(2),
+                id,
+                name,
                 new Section(heading.group(3), page, "Stage " + heading.group(1)),
-                TaskId.parse(heading.group(2)),
+                TaskId.parse(id),
                 heading.group(4) == null ? "" : heading.group(4),
                 heading.group(5) == null ? List.of() : List.of(heading.group(5).split(" +")));
     }
 
-    /// The stage that a reader calls `3b`.
+    /// The stage that a reader calls `power-cut` or `3b`.
     static Stage called(Course course, String called) {
         var parts = ID.matcher(called);
         if (!parts.matches()) {
-            throw new StuckException(
-                    "'%s' is not a stage; stages have names such as 3b".formatted(called));
+            return new StageNames(course.stages()).required(called);
         }
         String id = parts.group(1) + parts.group(2).toLowerCase(Locale.ROOT);
         List<Stage> all = of(course.chapter(parts.group(1)));
@@ -83,19 +117,19 @@ record Stage(
                 .orElseThrow(() ->
                         new StuckException(
                                 "there is no stage %s; chapter %s has %s"
-                                        .formatted(id, parts.group(1), ids(all))));
+                                        .formatted(id, parts.group(1), names(all))));
     }
 
-    /// `3a, 3b, 3c`
-    static String ids(List<Stage> stages) {
+    /// `file, power-cut, torn-write`
+    static String names(List<Stage> stages) {
         return stages.isEmpty()
                 ? "none"
-                : String.join(", ", stages.stream().map(Stage::id).toList());
+                : String.join(", ", stages.stream().map(Stage::shortName).toList());
     }
 
     @Override
     public String name() {
-        return "stage " + id;
+        return "stage " + shortName;
     }
 
     /// Whether its checks need more than a JDK.
@@ -105,7 +139,7 @@ record Stage(
 
     /// Whether it is a part of Raft from an empty class.
     boolean isOfOwnRaft() {
-        return section.page().equals(OWN_RAFT);
+        return writes.contains(OWN_RAFT);
     }
 
     boolean isOfGuidedRaft() {
@@ -144,9 +178,10 @@ record Stage(
     /// The command that shows what it has gained: the first that its lesson runs after the check.
     String demo() {
         String page = Chapter.read(chapter.folder().resolve(section.page()));
-        String lesson = page.substring(page.indexOf("# " + section.place())).split("\n##", 2)[0];
+        String lesson =
+                page.substring(page.indexOf("# " + section.place())).split("\n#{2,3} ", 2)[0];
         Matcher run = RUN.matcher(lesson);
-        return run.find(Math.max(0, lesson.indexOf("./learn check " + id))) || run.find(0)
+        return run.find(Math.max(0, lesson.indexOf("./learn check " + shortName))) || run.find(0)
                 ? run.group().strip()
                 : "./learn run " + chapter.number();
     }

@@ -67,12 +67,12 @@ record StageProgress(Project project, PrintStream out) {
         if (!stages.isEmpty()) {
             out.printf(
                     "  %-24s %-15s %11s  %s%n",
-                    name, "[" + bar(route, stages) + "]", route.map().time(stages), ids(stages));
+                    name, "[" + bar(route, stages) + "]", route.map().time(stages), names(stages));
         }
     }
 
-    private static String ids(List<Stage> stages) {
-        return stages.stream().map(Stage::id).collect(Collectors.joining(" "));
+    private static String names(List<Stage> stages) {
+        return stages.stream().map(Stage::shortName).collect(Collectors.joining(" "));
     }
 
     private static String bar(Route route, List<Stage> stages) {
@@ -102,7 +102,7 @@ record StageProgress(Project project, PrintStream out) {
             String back =
                     ahead.isEmpty()
                             ? "road " + road.name().replace(" road", "")
-                            : "check " + ahead.getFirst().id();
+                            : "check " + ahead.getFirst().shortName();
             out.printf("  ./learn %s returns to the %s%n", back, road.name());
         } else if (!ahead.isEmpty()) {
             announce(route, ahead.getFirst());
@@ -138,7 +138,8 @@ record StageProgress(Project project, PrintStream out) {
     private void atTheEnd(Route route, Road road) {
         for (Stage stage : route.stagesIn(Route.State.UNCHECKED)) {
             out.printf(
-                    "not checked yet: %s; ./learn check %s%n", stage.section().place(), stage.id());
+                    "not checked yet: %s; ./learn check %s%n",
+                    stage.section().place(), stage.shortName());
         }
         boolean hasCluster = !route.isOpen(route.map().on(CourseMap.MAIN).getLast());
         if (road.stages().stream().anyMatch(stage -> route.state(stage) == Route.State.CHANGED)) {
@@ -196,7 +197,7 @@ record StageProgress(Project project, PrintStream out) {
         }
         out.printf("  read   %s%n", page(stage));
         out.printf("  write  in %s%n", String.join(", ", places));
-        out.printf("  check  ./learn check %s%n", stage.id());
+        out.printf("  check  ./learn check %s%n", stage.shortName());
         sayWhatIsNeeded(route, stage);
     }
 
@@ -207,7 +208,10 @@ record StageProgress(Project project, PrintStream out) {
             out.printf(
                     "%s needs %s: write %s first, or take the model answer%n"
                             + "  ./learn solution %s --take%n",
-                    stage.name(), Stage.ids(last), last.size() == 1 ? "that" : "those", ids(last));
+                    stage.name(),
+                    Stage.names(last),
+                    last.size() == 1 ? "that" : "those",
+                    names(last));
         }
     }
 }

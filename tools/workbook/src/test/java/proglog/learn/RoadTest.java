@@ -17,20 +17,20 @@ final class RoadTest {
     private static final String MAP =
             """
             main road
-            3a  30
-            8r  90
-            8w  60  needs 8r
-            8h  30  needs 3a 8r
+            3a sum  30
+            8r elections  90
+            8w snapshots  60  needs 8r
+            8h machine  30  needs 3a 8r
 
             full road
-            3c  60  needs 3a
-            3d  45  needs 3c  from 3c
+            3c image  60  needs 3a
+            3d pods  45  needs 3c  from 3c
 
             side trip: elsewhere
-            3b  20  needs 3a
+            3b extra-sum  20  needs 3a
 
             side trip: guided Raft
-            8a  30
+            8a vote  30
             """;
 
     @TempDir private Path root;
@@ -41,15 +41,15 @@ final class RoadTest {
         toy = ToyStages.in(root);
         toy.write("tools/course/map.txt", MAP);
         toy.write("ch08-raft/pom.xml", "");
-        toy.write("ch08-raft/guided/README.md", "### Stage 8a: vote\n");
-        toy.write("ch08-raft/README.md", "### Stage 8h: apply\n");
+        toy.write("ch08-raft/guided/README.md", "### Stage vote: vote\n");
+        toy.write("ch08-raft/README.md", "### Stage machine: apply\n");
         toy.write("ch08-raft/answer/mylog/consensus/Main.java", "");
         toy.write(
                 "ch08-raft/from-scratch/README.md",
                 """
-                ### Stage 8r: elect
+                ### Stage elections: elect
                 <!-- writes: src/main/java/mylog/raft/ -->
-                ### Stage 8w: take snapshots
+                ### Stage snapshots: take snapshots
                 <!-- writes: src/main/java/mylog/raft/ -->
                 """);
         for (String stage : new String[] {"8a", "8h", "8r", "8w"}) {
@@ -61,37 +61,40 @@ final class RoadTest {
     void leadsAlongTheMainRoadToTheExamAndThenToTheFullRoad() {
         assertThat(toy.learn())
                 .startsWith("0\nmain road: 0 of 4 stages, about 3.5 hours to go\n  3[.] 8[...]\n")
-                .contains("next: stage 3a, add (about 30 minutes)");
+                .contains("next: stage sum, add (about 30 minutes)");
 
-        assertThat(check("3a", Route.State.GREEN)).contains("next: stage 8r");
+        assertThat(check("3a", Route.State.GREEN)).contains("next: stage elections");
         assertThat(toy.learn("solution", "8w", "8h", "--take"))
                 .contains("4 of 4 stages\n", "next: ./learn exam");
 
         project().workbook().progress().put(StageProgress.EXAM_PASSED, "yes");
         assertThat(toy.learn()).contains("next: ./learn road full");
-        assertThat(toy.learn("road", "full")).contains("full road: 4 of 6", "next: stage 3c");
+        assertThat(toy.learn("road", "full")).contains("full road: 4 of 6", "next: stage image");
         assertThat(toy.learn("road", "long")).startsWith("2\n").contains("main and full");
     }
 
     @Test
     void leavesASkippedStageBehindAndOffersWhatIsNeeded() {
         assertThat(check("8h", Route.State.OPEN))
-                .contains("next: stage 8h", "needs 3a, 8r", "./learn solution 3a 8r --take");
+                .contains(
+                        "next: stage machine",
+                        "needs sum, elections",
+                        "./learn solution sum elections --take");
 
         assertThat(toy.learn("solution", "3a", "8r", "--take"))
-                .contains("next: stage 8h")
+                .contains("next: stage machine")
                 .doesNotContain("needs");
 
         assertThat(check("8h", Route.State.GREEN)).contains("next: ./learn exam");
         project().workbook().progress().put(StageProgress.EXAM_PASSED, "yes");
-        assertThat(toy.learn()).contains("next: stage 8w");
+        assertThat(toy.learn()).contains("next: stage snapshots");
     }
 
     @Test
     void offersWhatATakenAnswerNeeds() {
-        assertThat(toy.learn("solution", "3c", "--take")).contains("next: stage 3a");
+        assertThat(toy.learn("solution", "3c", "--take")).contains("next: stage sum");
 
-        assertThat(check("3d", Route.State.OPEN)).contains("stage 3d needs 3a");
+        assertThat(check("3d", Route.State.OPEN)).contains("stage pods needs sum");
     }
 
     @Test
@@ -99,26 +102,26 @@ final class RoadTest {
         check("3a", Route.State.GREEN);
 
         assertThat(check("3c", Route.State.GREEN))
-                .contains("next: stage 3d", "./learn check 8r returns to the main road");
-        assertThat(check("8r", Route.State.OPEN)).contains("next: stage 8r");
-        assertThat(check("3b", Route.State.OPEN)).contains("next: stage 3b");
-        assertThat(check("3b", Route.State.GREEN)).contains("next: stage 8r");
+                .contains("next: stage pods", "./learn check elections returns to the main road");
+        assertThat(check("8r", Route.State.OPEN)).contains("next: stage elections");
+        assertThat(check("3b", Route.State.OPEN)).contains("next: stage extra-sum");
+        assertThat(check("3b", Route.State.GREEN)).contains("next: stage elections");
     }
 
     @Test
     void takesGuidedRaftInThePlaceOfTheOther() throws IOException {
         toy.write("ch08-raft/hints/8a.md", "## 1\nonce a term\n");
-        assertThat(toy.learn("hint", "8.7")).contains("for stage 8a", "once a term");
+        assertThat(toy.learn("hint", "8.7")).contains("for stage vote", "once a term");
         check("3a", Route.State.GREEN);
-        assertThat(check("8a", Route.State.OPEN)).contains("1 of 3 stages", "next: stage 8a");
-        assertThat(check("8h", Route.State.OPEN)).contains("stage 8h needs 8a");
+        assertThat(check("8a", Route.State.OPEN)).contains("1 of 3 stages", "next: stage vote");
+        assertThat(check("8h", Route.State.OPEN)).contains("stage machine needs vote");
 
         assertThat(check("8a", Route.State.GREEN))
-                .contains("next: stage 8h")
+                .contains("next: stage machine")
                 .doesNotContain("needs");
         assertThat(project().route().usesOwnRaft()).isFalse();
 
-        assertThat(check("8r", Route.State.GREEN)).contains("next: stage 8w");
+        assertThat(check("8r", Route.State.GREEN)).contains("next: stage snapshots");
         assertThat(project().route().usesOwnRaft()).isTrue();
     }
 
@@ -145,14 +148,14 @@ final class RoadTest {
         project().route().remember(stage("3a"), Route.State.GREEN);
         project().workbook().progress().put("stages.at", "3");
 
-        assertThat(toy.learn()).contains("full road: 1 of 6", "next: stage 3b");
+        assertThat(toy.learn()).contains("full road: 1 of 6", "next: stage extra-sum");
     }
 
     @Test
     void keepsSuchAReaderOnGuidedRaft() {
         project().workbook().progress().put("stages.at", "8");
 
-        assertThat(toy.learn()).contains("next: stage 8a");
+        assertThat(toy.learn()).contains("next: stage vote");
     }
 
     @Test
@@ -160,7 +163,8 @@ final class RoadTest {
         check("3c", Route.State.GREEN);
         Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3dTest.java"));
 
-        assertThat(toy.learn("solution", "3a", "--take")).contains("new to your project: stage 3d");
+        assertThat(toy.learn("solution", "3a", "--take"))
+                .contains("new to your project: stage pods");
 
         assertThat(project().route().state(stage("3d"))).isEqualTo(Route.State.GREEN);
     }

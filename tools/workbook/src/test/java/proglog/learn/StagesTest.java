@@ -26,24 +26,26 @@ final class StagesTest {
         toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
 
         assertThat(toy.learn("check", "3a"))
-                .startsWith("0\ngreen: stage 3a, add (its one test)\n  score: 2 syncs\n")
-                .contains("side trip: stage 3b, add elsewhere", "next: stage 3c, build an image");
+                .startsWith("0\ngreen: stage sum, add (its one test)\n  score: 2 syncs\n")
+                .contains(
+                        "side trip: stage extra-sum, add elsewhere",
+                        "next: stage image, build an image");
         assertThat(toy.learn())
                 .contains("main road: 1 of 3 stages, about 2 hours to go\n  3[#..]\n");
     }
 
     @Test
     void neverCountsACheckThatCouldNotRunAsGreen() {
-        assertThat(toy.learn("solution", "3", "--take")).contains("not checked yet: Stage 3c");
+        assertThat(toy.learn("solution", "3", "--take")).contains("not checked yet: Stage image");
 
         assertThat(toy.learn("check", "3"))
                 .startsWith("2\n")
-                .contains("not checked: stage 3c, build an image\n  no Docker\n")
+                .contains("not checked: stage image, build an image\n  no Docker\n")
                 .contains("(its one test)\n  its optional part was not checked: no cluster\n")
                 .contains("next: ./learn exam");
         assertThat(toy.learn("status")).contains("3[#!#]");
         assertThat(toy.learn("prove", "3c"))
-                .startsWith("1\nnot checked: stage 3c")
+                .startsWith("1\nnot checked: stage image")
                 .contains("not proven");
     }
 
@@ -77,11 +79,13 @@ final class StagesTest {
 
     @Test
     void countsNoNewCheckOfAStageForThePartThatWasSplitOff() throws IOException {
-        toy.write("tools/course/map.txt", "3a 1\n3b 1 from 3a\n3c 1\n3d 1\n");
+        toy.write(
+                "tools/course/map.txt",
+                "3a sum 1\n3b extra-sum 1 from 3a\n3c image 1\n3d pods 1\n");
         Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3bTest.java"));
         toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
 
-        assertThat(toy.learn("check", "3a")).contains("green: stage 3a", "next: stage 3b");
+        assertThat(toy.learn("check", "3a")).contains("green: stage sum", "next: stage extra-sum");
     }
 
     @Test
@@ -91,7 +95,7 @@ final class StagesTest {
         Files.delete(root.resolve(PROJECT + "k8s/deployment.yaml"));
 
         assertThat(toy.learn("solution", "3a", "--take"))
-                .contains("  added Dockerfile\n", "new to your project: stage 3c\n");
+                .contains("  added Dockerfile\n", "new to your project: stage image\n");
 
         assertThat(root.resolve(PROJECT + "k8s")).isEmptyDirectory();
     }
@@ -113,8 +117,11 @@ final class StagesTest {
         toy.write(PROJECT + SUM.replace("Sum", "Extra"), "half a class {");
 
         assertThat(toy.learn("check", "3a"))
-                .startsWith("0\nleft out: stage 3b, which is not needed here; it does not compile")
-                .contains("green: stage 3a");
+                .startsWith(
+                        "0\n"
+                            + "left out: stage extra-sum, which is not needed here; it does not"
+                            + " compile")
+                .contains("green: stage sum");
         assertThat(toy.learn("check", "3b")).startsWith("2\n").contains("Extra.java:1");
 
         toy.write(PROJECT + SUM, "half a class {");
@@ -128,7 +135,7 @@ final class StagesTest {
                 "package mylog.toy; class Extra { static int value() { return Sum.value(); } }");
         assertThat(toy.learn("prove", "3b")).startsWith("0\n");
 
-        toy.write("tools/course/map.txt", "3a 1\n3b 1\n3c 1\n3d 1\n");
+        toy.write("tools/course/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
 
         assertThat(toy.learn("prove", "3b"))
                 .startsWith("1\nthe answer with only what the map says");

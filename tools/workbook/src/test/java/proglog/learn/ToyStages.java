@@ -13,25 +13,25 @@ final class ToyStages {
 
     private static final String LESSON =
             """
-            ### Stage 3a: add
-            ### Stage 3b: add elsewhere (side trip)
+            ### Stage sum: add
+            ### Stage extra-sum: add elsewhere (side trip)
 
             <!-- writes: Extra.java -->
-            ### Stage 3c: build an image (needs Docker)
+            ### Stage image: build an image (needs Docker)
             <!-- writes: Dockerfile -->
-            ### Stage 3d: deploy
+            ### Stage pods: deploy
             <!-- writes: k8s/ -->
             """;
 
     private static final String MAP =
             """
             main road
-            3a  30
-            3c  60  needs 3a
-            3d  45
+            3a sum  30
+            3c image  60  needs 3a
+            3d pods  45
 
             side trip: elsewhere
-            3b  20  needs 3a
+            3b extra-sum  20  needs 3a
             """;
 
     private ToyStages() {}

@@ -64,7 +64,7 @@ public final class Image {
     static String build(Class<?> main, String tag, Path context) throws IOException {
         Path dockerfile = Workspace.folder().resolve("Dockerfile");
         if (Files.readAllLines(dockerfile).stream().allMatch(line -> line.matches("\\s*(#.*)?"))) {
-            throw new UnsupportedOperationException("stage 10f");
+            throw new UnsupportedOperationException("stage image");
         }
         pack(main, context);
         Files.copy(dockerfile, context.resolve("Dockerfile"));

@@ -52,7 +52,7 @@ record Manifests(List<JsonNode> objects, JsonNode workload, List<String> uncheck
             }
         });
         if (objects.isEmpty()) {
-            throw new UnsupportedOperationException("stage 10h");
+            throw new UnsupportedOperationException("stage volumes");
         }
         List<JsonNode> workloads =
                 objects.stream().filter(one -> one.path("spec").has("template")).toList();

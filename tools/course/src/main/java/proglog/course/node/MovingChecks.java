@@ -45,12 +45,12 @@ public abstract class MovingChecks {
 
     /// No check calls this. The test of a project that is older than stage 10m overrides it.
     protected Census.Step decide(String self, Census census) {
-        throw new UnsupportedOperationException("stage 10m");
+        throw new UnsupportedOperationException("stage empty-disks");
     }
 
     /// No check calls this. The test of a project that is older than stage 10m overrides it.
     protected void forget(Consensus<?> raft, Set<String> empty) throws Exception {
-        throw new UnsupportedOperationException("stage 10m");
+        throw new UnsupportedOperationException("stage empty-disks");
     }
 
     /// Starts a node at a new address, and returns when it has asked DNS.

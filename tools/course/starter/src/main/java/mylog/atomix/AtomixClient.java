@@ -10,6 +10,6 @@ public final class AtomixClient {
 
     public static CompletableFuture<LogSession> connect(
             RaftClient raft, PrimitiveType<?, ?, ?> type) {
-        throw new UnsupportedOperationException("stage 8k");
+        throw new UnsupportedOperationException("stage atomix-service");
     }
 }

@@ -12,7 +12,7 @@ public final class MachineService extends AbstractPrimitiveService<Void> {
 
     public MachineService(PrimitiveType<?, ?, ?> type, Log local) {
         super(type);
-        throw new UnsupportedOperationException("stage 8k");
+        throw new UnsupportedOperationException("stage atomix-service");
     }
 
     @Override

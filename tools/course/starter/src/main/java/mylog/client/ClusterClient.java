@@ -10,7 +10,7 @@ public final class ClusterClient implements Client {
 
     /// Keep `config`. No server need be running yet.
     public ClusterClient(ClientConfig config) {
-        throw new UnsupportedOperationException("stage 9a");
+        throw new UnsupportedOperationException("stage find-leader");
     }
 
     /// Stage 9a: find the leader with `GetServers`, remember it, and call its `Produce`.
@@ -20,11 +20,11 @@ public final class ClusterClient implements Client {
     /// Stage 9c: give the append a producer id and a sequence, the same in every attempt.
     @Override
     public long append(List<byte[]> values) throws IOException, InterruptedException {
-        throw new UnsupportedOperationException("stage 9a");
+        throw new UnsupportedOperationException("stage find-leader");
     }
 
     @Override
     public void close() {
-        throw new UnsupportedOperationException("stage 9a");
+        throw new UnsupportedOperationException("stage find-leader");
     }
 }

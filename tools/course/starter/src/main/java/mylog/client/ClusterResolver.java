@@ -8,7 +8,7 @@ import proglog.course.client.ResolverConfig;
 public final class ClusterResolver extends NameResolver {
 
     public ClusterResolver(ResolverConfig config, Args args) {
-        throw new UnsupportedOperationException("stage 9d");
+        throw new UnsupportedOperationException("stage resolver");
     }
 
     /// The name that TLS would expect in the servers' certificates.
@@ -20,13 +20,13 @@ public final class ClusterResolver extends NameResolver {
     /// Stage 9d: ask the seeds once, without blocking. Stage 9g: ask all servers, again and again.
     @Override
     public void start(Listener2 listener) {
-        throw new UnsupportedOperationException("stage 9d");
+        throw new UnsupportedOperationException("stage resolver");
     }
 
     // Stage 9g: override refresh.
 
     @Override
     public void shutdown() {
-        throw new UnsupportedOperationException("stage 9d");
+        throw new UnsupportedOperationException("stage resolver");
     }
 }

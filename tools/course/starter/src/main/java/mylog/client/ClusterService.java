@@ -10,7 +10,7 @@ public final class ClusterService extends LogService {
     /// @param raft the Raft below `log`
     public ClusterService(Consensus<Long> raft, ReplicatedLog log) {
         super(log);
-        throw new UnsupportedOperationException("stage 9a");
+        throw new UnsupportedOperationException("stage find-leader");
     }
 
     // Stage 9a: override getServers and consume.

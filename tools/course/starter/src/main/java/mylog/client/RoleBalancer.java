@@ -8,12 +8,12 @@ import io.grpc.Status;
 public final class RoleBalancer extends LoadBalancer {
 
     public RoleBalancer(Helper helper) {
-        throw new UnsupportedOperationException("stage 9e");
+        throw new UnsupportedOperationException("stage picker");
     }
 
     @Override
     public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
-        throw new UnsupportedOperationException("stage 9e");
+        throw new UnsupportedOperationException("stage picker");
     }
 
     /// Stage 9f: fail the calls while no server is known.
@@ -22,7 +22,7 @@ public final class RoleBalancer extends LoadBalancer {
 
     @Override
     public void shutdown() {
-        throw new UnsupportedOperationException("stage 9e");
+        throw new UnsupportedOperationException("stage picker");
     }
 
     // Stage 9e: add your picker here, as a nested class that extends SubchannelPicker.

@@ -24,25 +24,25 @@ public final class Swim implements GossipProtocol {
             List<InetSocketAddress> seeds,
             String tag,
             RandomGenerator random) {
-        throw new UnsupportedOperationException("stage 7a");
+        throw new UnsupportedOperationException("stage heartbeats");
     }
 
     /// Counts one tick. Returns the packets that are due, on most ticks none.
     @Override
     public List<Packet> tick() {
-        throw new UnsupportedOperationException("stage 7a");
+        throw new UnsupportedOperationException("stage heartbeats");
     }
 
     /// Reads the bytes that the `Swim` at `from` has sent. Returns the responses, if any.
     @Override
     public List<Packet> receive(InetSocketAddress from, byte[] bytes) {
-        throw new UnsupportedOperationException("stage 7a");
+        throw new UnsupportedOperationException("stage heartbeats");
     }
 
     /// The tags, by name, of this node and of all members that it does not take for dead.
     @Override
     public Map<String, String> members() {
-        throw new UnsupportedOperationException("stage 7a");
+        throw new UnsupportedOperationException("stage heartbeats");
     }
 
     /// The names of the members that this node suspects. There are none before stage 7c.

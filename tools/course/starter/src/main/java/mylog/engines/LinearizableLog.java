@@ -14,19 +14,19 @@ public final class LinearizableLog extends ReplicatedLog {
     /// @param timeout how long a read waits for the other nodes
     public LinearizableLog(Consensus<Long> raft, Log local, Duration timeout) {
         super(raft, local);
-        throw new UnsupportedOperationException("stage 8j");
+        throw new UnsupportedOperationException("stage atomix-raft");
     }
 
     /// Throws a [proglog.LogUnavailableException] if this node cannot know the end.
     @Override
     public long end() {
-        throw new UnsupportedOperationException("stage 8j");
+        throw new UnsupportedOperationException("stage atomix-raft");
     }
 
     /// Throws a [proglog.LogUnavailableException] if this node cannot know whether the record
     /// exists.
     @Override
     public Optional<byte[]> read(long offset) throws IOException {
-        throw new UnsupportedOperationException("stage 8j");
+        throw new UnsupportedOperationException("stage atomix-raft");
     }
 }

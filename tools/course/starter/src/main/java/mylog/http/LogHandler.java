@@ -18,6 +18,6 @@ public final class LogHandler implements HttpHandler {
     /// method on many threads at once.
     @Override
     public void handle(HttpExchange exchange) throws IOException {
-        throw new UnsupportedOperationException("stage 1c");
+        throw new UnsupportedOperationException("stage http");
     }
 }

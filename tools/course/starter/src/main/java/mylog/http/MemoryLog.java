@@ -12,25 +12,25 @@ public final class MemoryLog implements Log {
     /// Adds a copy of each value at the end, and returns the offset of the first.
     @Override
     public long append(List<byte[]> values) {
-        throw new UnsupportedOperationException("stage 1a");
+        throw new UnsupportedOperationException("stage list");
     }
 
     /// A copy of the value at `offset`; empty if there is no record.
     @Override
     public Optional<byte[]> read(long offset) {
-        throw new UnsupportedOperationException("stage 1a");
+        throw new UnsupportedOperationException("stage list");
     }
 
     /// The offset that the next record will get.
     @Override
     public long end() {
-        throw new UnsupportedOperationException("stage 1a");
+        throw new UnsupportedOperationException("stage list");
     }
 
     /// Waits, without polling, until there is a record at `offset`. Returns false if `timeout`
     /// passes first.
     @Override
     public boolean await(long offset, Duration timeout) throws InterruptedException {
-        throw new UnsupportedOperationException("stage 1d");
+        throw new UnsupportedOperationException("stage waiting");
     }
 }

@@ -22,24 +22,24 @@ public final class AtomixGossip implements GossipNode {
             String tag,
             Duration failureTimeout)
             throws IOException {
-        throw new UnsupportedOperationException("stage 7f");
+        throw new UnsupportedOperationException("stage atomix-gossip");
     }
 
     /// The address and the port that Atomix listens on.
     @Override
     public InetSocketAddress address() {
-        throw new UnsupportedOperationException("stage 7f");
+        throw new UnsupportedOperationException("stage atomix-gossip");
     }
 
     /// A copy of the tags, by name, of the members that have neither failed nor left.
     @Override
     public Map<String, String> members() {
-        throw new UnsupportedOperationException("stage 7f");
+        throw new UnsupportedOperationException("stage atomix-gossip");
     }
 
     /// Tells the others that this member leaves, and then stops Atomix.
     @Override
     public void close() {
-        throw new UnsupportedOperationException("stage 7f");
+        throw new UnsupportedOperationException("stage atomix-gossip");
     }
 }

@@ -14,6 +14,6 @@ public final class Admission {
     ///   and the address for clients
     public static void admit(Consensus<?> raft, Map<String, String> members)
             throws InterruptedException {
-        throw new UnsupportedOperationException("stage 10b");
+        throw new UnsupportedOperationException("stage three-nodes");
     }
 }

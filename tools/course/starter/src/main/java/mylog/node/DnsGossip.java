@@ -18,26 +18,26 @@ public final class DnsGossip implements GossipProtocol {
     public static GossipNode start(
             String name, InetSocketAddress listen, List<String> seeds, String tag, Dns dns)
             throws IOException {
-        throw new UnsupportedOperationException("stage 10e");
+        throw new UnsupportedOperationException("stage addresses");
     }
 
     @Override
     public List<Packet> tick() {
-        throw new UnsupportedOperationException("stage 10e");
+        throw new UnsupportedOperationException("stage addresses");
     }
 
     @Override
     public List<Packet> receive(InetSocketAddress from, byte[] bytes) {
-        throw new UnsupportedOperationException("stage 10e");
+        throw new UnsupportedOperationException("stage addresses");
     }
 
     @Override
     public Map<String, String> members() {
-        throw new UnsupportedOperationException("stage 10e");
+        throw new UnsupportedOperationException("stage addresses");
     }
 
     @Override
     public Set<String> suspects() {
-        throw new UnsupportedOperationException("stage 10e");
+        throw new UnsupportedOperationException("stage addresses");
     }
 }

@@ -11,11 +11,11 @@ public final class Founding {
 
     /// The next step of the node `self`, whose disk is empty.
     public static Census.Step decide(String self, Census census) {
-        throw new UnsupportedOperationException("stage 10m");
+        throw new UnsupportedOperationException("stage empty-disks");
     }
 
     /// One round on the leader: removes the voters that have said that their disks are `empty`.
     public static void forget(Consensus<?> raft, Set<String> empty) throws InterruptedException {
-        throw new UnsupportedOperationException("stage 10m");
+        throw new UnsupportedOperationException("stage empty-disks");
     }
 }

@@ -12,18 +12,18 @@ public final class Node implements RunningNode {
     ///
     /// Stage 10b: also start a `Roster`, and a thread that calls [Admission#admit].
     public static Node start(NodeConfig config) throws IOException {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 
     /// The replica's `failure()`.
     @Override
     public CompletableFuture<String> failure() {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 
     /// Closes the parts in the reverse order of their start.
     @Override
     public void close() throws IOException {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 }

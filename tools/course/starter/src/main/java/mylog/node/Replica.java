@@ -15,18 +15,18 @@ public final class Replica implements RunningNode {
     /// Starts Raft on `log`, and then a server of `builder`. If that fails, it closes `log`, too.
     public static Replica start(NodeConfig config, ServerBuilder<?> builder, Log log)
             throws IOException {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 
     /// The Raft that `start` has started.
     public Consensus<Long> raft() {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 
     /// Raft's own `failure()`.
     @Override
     public CompletableFuture<String> failure() {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 
     /// Stage 10a: stop the server, and close Raft and the log.
@@ -34,6 +34,6 @@ public final class Replica implements RunningNode {
     /// Stage 10c: hand over leadership first, and let accepted calls finish.
     @Override
     public void close() throws IOException {
-        throw new UnsupportedOperationException("stage 10a");
+        throw new UnsupportedOperationException("stage node");
     }
 }

@@ -11,31 +11,31 @@ import proglog.course.node.ProbedNode;
 public final class SecureNode implements ProbedNode {
 
     public static SecureNode start(NodeConfig config, PodConfig pod) throws IOException {
-        throw new UnsupportedOperationException("stage 10d");
+        throw new UnsupportedOperationException("stage secure-node");
     }
 
     @Override
     public Consensus<Long> raft() {
-        throw new UnsupportedOperationException("stage 10d");
+        throw new UnsupportedOperationException("stage secure-node");
     }
 
     @Override
     public boolean isLive() {
-        throw new UnsupportedOperationException("stage 10l");
+        throw new UnsupportedOperationException("stage health");
     }
 
     @Override
     public boolean isReady() throws InterruptedException {
-        throw new UnsupportedOperationException("stage 10l");
+        throw new UnsupportedOperationException("stage health");
     }
 
     @Override
     public CompletableFuture<String> failure() {
-        throw new UnsupportedOperationException("stage 10d");
+        throw new UnsupportedOperationException("stage secure-node");
     }
 
     @Override
     public void close() throws IOException {
-        throw new UnsupportedOperationException("stage 10d");
+        throw new UnsupportedOperationException("stage secure-node");
     }
 }

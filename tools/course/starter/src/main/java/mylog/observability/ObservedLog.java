@@ -13,7 +13,7 @@ public final class ObservedLog implements Log {
 
     /// Keep `log`, and make the instruments from `telemetry`.
     public ObservedLog(Log log, OpenTelemetry telemetry) {
-        throw new UnsupportedOperationException("stage 6a");
+        throw new UnsupportedOperationException("stage counters");
     }
 
     /// Stage 6a: count in `mylog.records` or `mylog.failures`, with `operation` = `append`.
@@ -23,27 +23,27 @@ public final class ObservedLog implements Log {
     /// Stage 6c: run it in a span called `append`.
     @Override
     public long append(List<byte[]> values) throws IOException {
-        throw new UnsupportedOperationException("stage 6a");
+        throw new UnsupportedOperationException("stage counters");
     }
 
     /// Stage 6a: count in `mylog.records` or `mylog.failures`, with `operation` = `read`.
     @Override
     public Optional<byte[]> read(long offset) throws IOException {
-        throw new UnsupportedOperationException("stage 6a");
+        throw new UnsupportedOperationException("stage counters");
     }
 
     @Override
     public long end() {
-        throw new UnsupportedOperationException("stage 6a");
+        throw new UnsupportedOperationException("stage counters");
     }
 
     @Override
     public boolean await(long offset, Duration timeout) throws InterruptedException {
-        throw new UnsupportedOperationException("stage 6a");
+        throw new UnsupportedOperationException("stage counters");
     }
 
     @Override
     public void close() throws IOException {
-        throw new UnsupportedOperationException("stage 6a");
+        throw new UnsupportedOperationException("stage counters");
     }
 }

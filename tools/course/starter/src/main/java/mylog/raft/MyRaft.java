@@ -9,21 +9,21 @@ import proglog.raft.RaftServer;
 public final class MyRaft implements RaftServer {
 
     public MyRaft(Start start, Host host) {
-        throw new UnsupportedOperationException("stage 8r");
+        throw new UnsupportedOperationException("stage elections");
     }
 
     @Override
     public void tick() {
-        throw new UnsupportedOperationException("stage 8r");
+        throw new UnsupportedOperationException("stage elections");
     }
 
     @Override
     public void receive(Message message) {
-        throw new UnsupportedOperationException("stage 8r");
+        throw new UnsupportedOperationException("stage elections");
     }
 
     @Override
     public boolean propose(LogEntry.Content content) {
-        throw new UnsupportedOperationException("stage 8s");
+        throw new UnsupportedOperationException("stage replication");
     }
 }

@@ -13,7 +13,7 @@ public final class AccessList implements ServerInterceptor {
     ///
     /// @throws IllegalArgumentException if an action is unknown; the message names it
     public static AccessList parse(String text) {
-        throw new UnsupportedOperationException("stage 5c");
+        throw new UnsupportedOperationException("stage acl");
     }
 
     /// gRPC calls this at the start of every call, also of a stream. Either return
@@ -22,6 +22,6 @@ public final class AccessList implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        throw new UnsupportedOperationException("stage 5c");
+        throw new UnsupportedOperationException("stage acl");
     }
 }

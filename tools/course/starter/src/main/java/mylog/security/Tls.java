@@ -15,13 +15,13 @@ public final class Tls {
     ///
     /// Stage 5b: it also requires a client certificate that `ca.pem` has signed.
     public static ServerCredentials forServer(Path certs) throws IOException {
-        throw new UnsupportedOperationException("stage 5a");
+        throw new UnsupportedOperationException("stage tls");
     }
 
     /// Stage 5a: the client accepts only a server whose certificate `ca.pem` has signed.
     ///
     /// Stage 5b: it also shows `<name>.pem`, whose private key is `<name>-key.pem`.
     public static ChannelCredentials forClient(Path certs, String name) throws IOException {
-        throw new UnsupportedOperationException("stage 5a");
+        throw new UnsupportedOperationException("stage tls");
     }
 }

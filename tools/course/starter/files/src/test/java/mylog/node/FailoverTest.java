@@ -13,6 +13,6 @@ final class FailoverTest {
     @Test
     void everyAcknowledgedRecordSurvivesTheLeader(@TempDir Path certs) throws Exception {
         Image.requireDocker();
-        throw new UnsupportedOperationException("stage 10g");
+        throw new UnsupportedOperationException("stage container-test");
     }
 }
