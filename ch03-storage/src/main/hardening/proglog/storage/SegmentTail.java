@@ -13,12 +13,6 @@ import proglog.OffsetRange;
 /// crash between these steps, [LogLoader] deletes the old segment.
 record SegmentTail(Segment whole, Frame first) {
 
-    /// What [Segments] does with the copy. A reader's own class `Segments` may be older than this
-    /// method, so no other class calls it directly.
-    interface Replacing {
-        void replaceFirst(Segment segment);
-    }
-
     /// Begins with the frame that has the record at `offset`.
     static SegmentTail of(Segment whole, long offset) throws IOException {
         return new SegmentTail(whole, whole.frameWith(offset));
@@ -29,18 +23,6 @@ record SegmentTail(Segment whole, Frame first) {
         return second.base() < first.next()
                 && second.next() == first.next()
                 && second.store().header().logId() == first.store().header().logId();
-    }
-
-    /// Returns `segments`, whose first segment this must be the tail of.
-    Replacing requireFirstOf(Segments segments) {
-        if (whole != segments.all().getFirst() || whole == segments.active()) {
-            throw new IllegalArgumentException(
-                    "offset %s is not in a sealed first segment".formatted(first.firstOffset()));
-        }
-        if (!Replacing.class.isInstance(segments)) {
-            throw new LogUnavailableException("your own class Segments cannot cut a segment");
-        }
-        return Replacing.class.cast(segments);
     }
 
     SegmentInfo info() {

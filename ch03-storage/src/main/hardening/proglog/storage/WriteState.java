@@ -24,23 +24,11 @@ final class WriteState {
     private final Segments segments;
     private final StorageListener listener;
     private volatile String failure = ""; // why nothing may be written; written under this
-    private volatile long maxStoreBytes; // written by any thread
 
-    WriteState(
-            HighWaterMark mark, Segments segments, StorageListener listener, long maxStoreBytes) {
-        this.maxStoreBytes = maxStoreBytes;
+    WriteState(HighWaterMark mark, Segments segments, StorageListener listener) {
         this.mark = mark;
         this.segments = segments;
         this.listener = listener;
-    }
-
-    /// The size at which a segment is full.
-    long maxStoreBytes() {
-        return maxStoreBytes;
-    }
-
-    void resizeSegments(long bytes) {
-        maxStoreBytes = bytes;
     }
 
     boolean isWritable() {

@@ -28,7 +28,6 @@ final class LogWriter implements GroupCommit.Writer {
 
     private static final Logger logger = LoggerFactory.getLogger(LogWriter.class);
 
-    private final SegmentedLogConfig config;
     private final InstantSource clock;
     private final Segments segments;
     private final Roller roller;
@@ -36,6 +35,7 @@ final class LogWriter implements GroupCommit.Writer {
     private final WriteState state;
     private final Producers producers;
     private final FrameEncoder encoder;
+    private volatile SegmentedLogConfig config; // written by resizeSegments
     private long lastMillis; // append time of the last record
 
     LogWriter(
@@ -98,7 +98,7 @@ final class LogWriter implements GroupCommit.Writer {
 
     private Segment segmentFor(Append append) throws IOException {
         Segment active = segments.active();
-        if (active.isEmpty() || !active.isFull(state.maxStoreBytes(), 0, append.frames())) {
+        if (active.isEmpty() || !active.isFull(config.maxStoreBytes(), 0, append.frames())) {
             return active; // an empty segment takes a batch of any size
         }
         state.syncFull(active);
@@ -123,12 +123,17 @@ final class LogWriter implements GroupCommit.Writer {
         }
     }
 
+    /// Sets the size at which a segment is full. Any thread may call it.
+    void resizeSegments(long maxStoreBytes) {
+        config = config.withSegments(maxStoreBytes, config.maxIndexBytes());
+    }
+
     /// Whether the batch fits into the segment after the batches that are already encoded.
     private boolean hasRoom(Segment segment, Append append) {
         boolean isFirst = encoder.next() == segment.next();
         return isFirst
                 || !segment.isFull(
-                        state.maxStoreBytes(), encoder.pendingBytes(), 1 + append.frames());
+                        config.maxStoreBytes(), encoder.pendingBytes(), 1 + append.frames());
     }
 
     private void place(Append append) throws IOException {

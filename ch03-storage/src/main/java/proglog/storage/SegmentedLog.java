@@ -68,7 +68,7 @@ public final class SegmentedLog implements CommitLog {
                         segments,
                         new RetentionClock(clock, loaded.lastTime()),
                         listener);
-        this.state = new WriteState(mark, segments, listener, config.maxStoreBytes());
+        this.state = new WriteState(mark, segments, listener);
         this.writer = new LogWriter(config, clock, roller, loaded, mark, state);
         this.truncation = new Truncation(disk, directory, config, segments);
         this.commits = new GroupCommit(writer);
@@ -209,10 +209,13 @@ public final class SegmentedLog implements CommitLog {
     public void cutFirstSegment(long offset) {
         state.change("truncation", segments::awaitDeletions);
         SegmentTail tail = segments.read(offset, segment -> SegmentTail.of(segment, offset));
-        SegmentTail.Replacing list = tail.requireFirstOf(segments);
+        if (tail.whole() != segments.all().getFirst() || tail.whole() == segments.active()) {
+            throw new IllegalArgumentException(
+                    "offset %s is not in a sealed first segment".formatted(offset));
+        }
         if (tail.first().firstOffset() > tail.whole().base()) {
             Segment copy = tail.copy(disk);
-            commits.exclusively(() -> list.replaceFirst(copy));
+            commits.exclusively(() -> segments.replaceFirst(copy));
             state.change("truncation", segments::awaitDeletions);
         }
     }
@@ -261,8 +264,7 @@ public final class SegmentedLog implements CommitLog {
 
     /// Replaces [SegmentedLogConfig#maxStoreBytes] from the next append on. It does not wait.
     public void resizeSegments(long maxStoreBytes) {
-        state.resizeSegments(
-                config.withSegments(maxStoreBytes, config.maxIndexBytes()).maxStoreBytes());
+        writer.resizeSegments(maxStoreBytes);
     }
 
     /// Deletes the records that are too old, even if none were appended after them.

@@ -22,7 +22,7 @@ import proglog.Task;
 ///
 /// One thread at a time changes the list, and replaces it by a new immutable list. Any number of
 /// threads read it.
-final class Segments implements SegmentTail.Replacing {
+final class Segments {
 
     private static final Logger logger = LoggerFactory.getLogger(Segments.class);
 
@@ -105,8 +105,7 @@ final class Segments implements SegmentTail.Replacing {
     }
 
     /// Replaces the first segment. [#finishDeletions] deletes the files of the old one.
-    @Override
-    public void replaceFirst(Segment segment) {
+    void replaceFirst(Segment segment) {
         removed.add(list.getFirst());
         list = Stream.concat(Stream.of(segment), list.stream().skip(1)).toList();
     }
