@@ -1,13 +1,15 @@
 package proglog.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.Optional;
 import proglog.Task;
 
 /// Reads the frames of a store in order, and verifies each. Not thread-safe.
 ///
 /// The reader loads many frames at once from an unmapped file, and one frame at a time from a
-/// mapped file. Frames share the array that they were read into, which is never overwritten.
+/// mapped file. Frames share the array that they were read into, which the reader never overwrites.
 final class FrameReader {
 
     private static final byte[] NOTHING = {};
@@ -16,7 +18,9 @@ final class FrameReader {
     private final Checksum checksum;
     private long position;
     private byte[] chunk = NOTHING;
-    private long chunkPosition;
+    private long chunkPosition; // the file position that the chunk's index 0 stands for
+    private long chunkEnd; // the file position after the loaded bytes
+    private Optional<LentMemory> lent = Optional.empty();
     private long expected; // size of the next frame: known, or a guess from the last one
 
     FrameReader(Store store, long position) {
@@ -31,9 +35,15 @@ final class FrameReader {
         this.expected = expected;
     }
 
+    /// Loads frames into `memory` instead of new arrays.
+    void readInto(LentMemory memory) {
+        lent = Optional.of(memory);
+    }
+
     /// Frees the memory until the next read.
     void release() {
         chunk = NOTHING;
+        chunkEnd = 0;
     }
 
     /// Where the next frame begins.
@@ -87,20 +97,28 @@ final class FrameReader {
     /// Loads at least `count` bytes from the current position, and returns where in the chunk they
     /// begin.
     private int load(int count, long limit) throws IOException {
-        if (position < chunkPosition || position + count > chunkPosition + chunk.length) {
-            int minimum = store.readAheadBytes();
+        if (position < chunkPosition || position + count > chunkEnd) {
+            int minimum = lent.isPresent() ? lent.get().readAheadBytes() : store.readAheadBytes();
             long ahead = minimum == 0 ? 0 : Math.max(minimum, expected);
             if (minimum > 0 && count > minimum / 4) {
                 // A part of the next frame would be read twice.
                 ahead = count + (long) Frame.OVERHEAD_BYTES;
             }
-            chunk =
-                    store.read(
-                            position,
-                            position + Math.max(count, Math.min(ahead, limit - position)));
-            chunkPosition = position;
+            loadUpTo(position + Math.max(count, Math.min(ahead, limit - position)));
         }
         expected = count;
         return (int) (position - chunkPosition);
+    }
+
+    private void loadUpTo(long end) throws IOException {
+        if (lent.isPresent()) {
+            ByteBuffer loaded = lent.get().read(store, position, end);
+            chunk = loaded.array();
+            chunkPosition = position - loaded.arrayOffset();
+        } else {
+            chunk = store.read(position, end);
+            chunkPosition = position;
+        }
+        chunkEnd = end;
     }
 }

@@ -172,12 +172,12 @@ public final class SegmentedLog implements CommitLog {
         if (offset < range.first()) {
             throw new OffsetOutOfRangeException(offset, range);
         }
-        return new SegmentCursor(segments, mark, offset);
+        return new SegmentCursor(segments, mark, offset, Optional.empty());
     }
 
     /// A cursor to close, whose records are in heap buffers that `memory` lends, given their size.
     public LogCursor follow(long offset, IntFunction<ByteBuffer> memory) {
-        return new PooledCursor(disk, segments, mark, offset, memory);
+        return new SegmentCursor(segments, mark, offset, Optional.of(new LentMemory(disk, memory)));
     }
 
     /// Whether appends can succeed. After a failed sync they fail until the log is reopened. After

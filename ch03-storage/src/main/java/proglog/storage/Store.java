@@ -21,7 +21,7 @@ final class Store implements Closeable {
 
     private static final Logger logger = LoggerFactory.getLogger(Store.class);
 
-    private static final int CHUNK_BYTES = 128 * 1024;
+    static final int CHUNK_BYTES = 128 * 1024;
 
     /// Larger pieces are read from the file: pages read through a mapping count as memory of this
     /// process until the file is unmapped.

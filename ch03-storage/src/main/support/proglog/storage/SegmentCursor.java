@@ -2,6 +2,7 @@ package proglog.storage;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import proglog.Bytes;
 import proglog.HighWaterMark;
 import proglog.LogCursor;
@@ -15,6 +16,7 @@ final class SegmentCursor implements LogCursor {
 
     private final Segments segments;
     private final HighWaterMark mark;
+    private final Optional<LentMemory> memory;
     private long offset; // of the next record
     private Frame frame = NONE;
     private Instant time = Instant.EPOCH; // of the frame
@@ -24,9 +26,10 @@ final class SegmentCursor implements LogCursor {
     private FrameReader reader;
     private boolean positioned;
 
-    SegmentCursor(Segments segments, HighWaterMark mark, long offset) {
+    SegmentCursor(Segments segments, HighWaterMark mark, long offset, Optional<LentMemory> memory) {
         this.segments = segments;
         this.mark = mark;
+        this.memory = memory;
         this.offset = offset;
         this.segment = segments.active();
         this.reader = new FrameReader(segment.store(), 0);
@@ -53,6 +56,8 @@ final class SegmentCursor implements LogCursor {
             Index.Entry entry = holder.entryFor(offset);
             segment = holder;
             reader = new FrameReader(holder.store(), entry.position());
+            memory.ifPresent(LentMemory::closeFile);
+            memory.ifPresent(reader::readInto);
             frameEnd = holder.base() + entry.relativeOffset();
             positioned = true;
         }
@@ -75,5 +80,7 @@ final class SegmentCursor implements LogCursor {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        memory.ifPresent(LentMemory::closeFile);
+    }
 }

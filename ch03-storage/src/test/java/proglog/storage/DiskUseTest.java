@@ -136,7 +136,19 @@ final class DiskUseTest {
     }
 
     @Test
-    void aPooledCursorClosesEachStoreThatItHasRead() throws InterruptedException {
+    void aCursorWithLentMemoryReadsOnIfItCannotOpenAFile() throws InterruptedException {
+        ThreeSegments.write(directory);
+        try (SegmentedLog log = open(ThreeSegments.CONFIG);
+                LogCursor cursor = log.follow(0, ByteBuffer::allocate)) {
+            var first = log.read(0);
+            disk.fail(Operation.OPEN, "Too many open files");
+
+            assertThat(cursor.next()).isEqualTo(first);
+        }
+    }
+
+    @Test
+    void aCursorWithLentMemoryClosesEachStoreThatItHasRead() throws InterruptedException {
         ThreeSegments.write(directory);
         try (SegmentedLog log = open(ThreeSegments.CONFIG)) {
             int before = disk.openFiles();

@@ -19,7 +19,7 @@ import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.LogCursor;
 
-final class PooledCursorTest {
+final class LentMemoryTest {
 
     @TempDir private Path directory;
     private final List<byte[]> lent = new ArrayList<>();
