@@ -157,16 +157,17 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
 
     /// The latest applied position of `name`.
     OptionalLong position(String name) {
-        if (name.equals(
-                SavedPositions.LOG_ID)) { // each request asks, and must not wait for the disk
-            return positions.find(name);
-        }
         lock.lock();
         try {
             return positions.find(name);
         } finally {
             lock.unlock();
         }
+    }
+
+    /// The id of the log, or 0. It takes no lock: each request asks, and must not wait for a disk.
+    long logId() {
+        return positions.find(SavedPositions.LOG_ID).orElse(0);
     }
 
     /// The latest applied positions of all names.

@@ -135,6 +135,6 @@ public final class Positions {
 
     /// The id of the log, as far as this node has applied it; 0 if there is none yet.
     public long logId() {
-        return machine.position(SavedPositions.LOG_ID).orElse(0);
+        return machine.logId();
     }
 }
