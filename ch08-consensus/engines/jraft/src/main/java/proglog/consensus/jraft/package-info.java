@@ -28,7 +28,6 @@
 ///
 /// Left out: groups share no sync, and idle groups still send heartbeats. JRaft is not forked, but
 /// [PrivateField] reaches into it, so an upgrade of JRaft needs a review of that class's callers.
+/// `PrivateFieldTest` lists the fields.
 @NullMarked
 package proglog.consensus.jraft;
-
-import org.jspecify.annotations.NullMarked;
