@@ -21,6 +21,12 @@ public interface Appender {
         return Optional.empty();
     }
 
+    /// Like [#begin], for a caller that also has the batch in the log's own format, and gives up
+    /// that array. The log may store `encoded` without a copy, or ignore it.
+    default Begun beginEncoded(Batch batch, byte[] encoded, Deadline deadline) {
+        return begin(batch, deadline);
+    }
+
     /// A batch whose append has begun.
     interface Begun {
 

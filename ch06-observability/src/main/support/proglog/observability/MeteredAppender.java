@@ -26,6 +26,12 @@ record MeteredAppender(Appender appender, LogMeter metrics) implements Appender 
                 .map(append -> timed(append, batch, begun));
     }
 
+    @Override
+    public Begun beginEncoded(Batch batch, byte[] encoded, Deadline deadline) {
+        long begun = System.nanoTime();
+        return timed(counted(() -> appender.beginEncoded(batch, encoded, deadline)), batch, begun);
+    }
+
     private <T> T counted(Supplier<T> step) {
         try {
             return step.get();

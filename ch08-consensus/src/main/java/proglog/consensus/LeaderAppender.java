@@ -62,10 +62,16 @@ public final class LeaderAppender {
 
     /// Proposes `batch` only if this node is the leader in the term `wanted`.
     public CompletableFuture<Acknowledged> submit(Batch batch, long wanted) {
+        return submit(batch, Optional.empty(), wanted);
+    }
+
+    /// The same for a batch that may be `encoded` as a command already. Raft keeps that array.
+    public CompletableFuture<Acknowledged> submit(
+            Batch batch, Optional<byte[]> encoded, long wanted) {
         if (!consensus.leadership().isSelf()) {
             return CompletableFuture.failedFuture(notLeader());
         }
-        byte[] command = BatchView.encode(batch);
+        byte[] command = encoded.isPresent() ? encoded.get() : BatchCommand.encode(batch);
         lock.lock();
         try {
             Leadership now = consensus.leadership();

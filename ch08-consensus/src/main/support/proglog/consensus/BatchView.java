@@ -2,13 +2,11 @@ package proglog.consensus;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import proglog.Appender;
 import proglog.Batch;
 import proglog.Bytes;
-import proglog.CorruptLogException;
 import proglog.Deadline;
 
 /// What a [LogExtension] needs of a valid [BatchCommand], without a pass over its values.
@@ -22,10 +20,6 @@ import proglog.Deadline;
 ///   | 5 | producer: 8 | sequence: 8 | time: 8 | number of records: 4 | the value |
 /// ```
 public final class BatchView {
-
-    // The appenders in between know only batches, and readers have their own copies of them.
-    private static final ScopedValue<IdentityHashMap<Batch, byte[]>> READY =
-            ScopedValue.newInstance();
 
     private final Bytes command;
     private final ByteBuffer view;
@@ -43,16 +37,9 @@ public final class BatchView {
                 : Optional.empty();
     }
 
-    /// Whether this node reads packed batches. A reader's older copy of [BatchCommand] does not.
+    /// Whether this node reads packed batches, which it always does.
     public static boolean readsPacked() {
-        byte[] command = new byte[BatchCommand.LENGTHS + 1];
-        command[0] = BatchCommand.PACKED;
-        try {
-            var _ = BatchCommand.decode(Bytes.wrap(command));
-            return true;
-        } catch (CorruptLogException _) {
-            return false;
-        }
+        return true;
     }
 
     /// A buffer for the value of a packed batch, whose array has room for the command's header.
@@ -62,8 +49,8 @@ public final class BatchView {
     }
 
     /// Begins to append `value`, which stands for so many `records`, and which the caller gives up.
-    /// A buffer from [#allocatePacked] becomes the command without a copy. A retry, or a reader's
-    /// older `LeaderAppender`, encodes the value as a batch of one, which the extension packs.
+    /// A buffer from [#allocatePacked] becomes the command without a copy. A retry encodes the
+    /// value as a batch of one, which the extension packs.
     public static Appender.Begun beginPacked(
             Appender appender, ByteBuffer value, int records, Deadline deadline) {
         int start = BatchCommand.LENGTHS;
@@ -76,16 +63,7 @@ public final class BatchView {
         Arrays.fill(command, 0, start, (byte) 0); // no producer, and no time yet
         ByteBuffer.wrap(command).put(BatchCommand.PACKED).putInt(BatchCommand.COUNT, records);
         Batch batch = Batch.of(Bytes.wrap(command, start, length));
-        IdentityHashMap<Batch, byte[]> ready = new IdentityHashMap<>(1);
-        ready.put(batch, command);
-        return ScopedValue.where(READY, ready).call(() -> appender.begin(batch, deadline));
-    }
-
-    /// The command for a proposal of `batch`. Raft keeps a command, and the leader writes the time
-    /// into it, so each one is handed out once.
-    static byte[] encode(Batch batch) {
-        byte[] ready = READY.isBound() ? READY.get().remove(batch) : null;
-        return ready == null ? BatchCommand.encode(batch) : ready;
+        return appender.beginEncoded(batch, command, deadline);
     }
 
     /// The whole command.

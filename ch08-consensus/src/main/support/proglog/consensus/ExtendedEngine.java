@@ -14,8 +14,7 @@ import proglog.storage.SegmentedLogConfig;
 
 /// Puts a [LogExtension] between a log and its engine. Thread-safe.
 ///
-/// [LeaderAppender] and [LogStateMachine] know nothing of extensions, so that a reader's own
-/// versions of those classes run named logs, too.
+/// Every proposal passes here, so the extension admits positions as well as batches.
 record ExtendedEngine(Engine engine, LogExtension extension) implements Engine {
 
     /// The records in the log of `engine`, with or without an extension.

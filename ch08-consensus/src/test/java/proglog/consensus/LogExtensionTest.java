@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import proglog.Appender;
 import proglog.Bytes;
 import proglog.Deadline;
 import proglog.LogCursor;
@@ -30,6 +31,9 @@ import proglog.consensus.positions.PositionCommand;
 import proglog.consensus.records.AppliedRecords;
 import proglog.consensus.records.RaftLogReader;
 import proglog.consensus.routing.UnforwardedLog;
+import proglog.observability.MeteredLog;
+import proglog.observability.Telemetry;
+import proglog.observability.TelemetryConfig;
 import proglog.storage.SegmentedLogConfig;
 
 final class LogExtensionTest {
@@ -140,8 +144,11 @@ final class LogExtensionTest {
     }
 
     private OffsetRange appendPacked(ByteBuffer value) {
-        return BatchView.beginPacked(log.appender(), value, value.remaining(), Deadline.never())
-                .await();
+        try (Telemetry telemetry = Telemetry.start(TelemetryConfig.of("test", "a"))) {
+            Appender metered = MeteredLog.over(log, telemetry).appender();
+            return BatchView.beginPacked(metered, value, value.remaining(), Deadline.never())
+                    .await();
+        }
     }
 
     private static byte[] snapshot(StateMachine<?> state) throws IOException {

@@ -3,7 +3,6 @@ package proglog.named;
 import java.io.IOException;
 import java.util.Optional;
 import proglog.CorruptLogException;
-import proglog.consensus.BatchView;
 import proglog.named.v1.CatalogueState;
 
 /// The formats of partitions. A node reports the newest that it reads, and no leader writes a
@@ -20,7 +19,7 @@ final class ClusterFormat {
     static final int RETENTION_TRIMS = 3;
 
     /// The newest format that this node reads.
-    static final int OWN = BatchView.readsPacked() ? RETENTION_TRIMS : 0;
+    static final int OWN = RETENTION_TRIMS;
 
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";

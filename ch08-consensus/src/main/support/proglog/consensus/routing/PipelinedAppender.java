@@ -60,17 +60,26 @@ public final class PipelinedAppender implements Appender {
 
     @Override
     public Begun begin(Batch batch, Deadline deadline) {
-        return begin(batch, deadline, false).orElseThrow();
+        return begin(batch, Optional.empty(), deadline, false).orElseThrow();
+    }
+
+    // Raft keeps a command, and the leader writes the time into it, so a retry encodes a new one.
+    @Override
+    public Begun beginEncoded(Batch batch, byte[] encoded, Deadline deadline) {
+        return begin(batch, Optional.of(encoded), deadline, false).orElseThrow();
     }
 
     // A proposal takes the state machine's lock. That is held during writes to the disk, unless the
     // records stay in the engine's log.
     @Override
     public Optional<Begun> tryBegin(Batch batch, Deadline deadline) {
-        return consensus.commands().isPresent() ? begin(batch, deadline, true) : Optional.empty();
+        return consensus.commands().isPresent()
+                ? begin(batch, Optional.empty(), deadline, true)
+                : Optional.empty();
     }
 
-    private Optional<Begun> begin(Batch batch, Deadline deadline, boolean onlyIfProposed) {
+    private Optional<Begun> begin(
+            Batch batch, Optional<byte[]> command, Deadline deadline, boolean onlyIfProposed) {
         AppendLimits.requireFits(batch, config.maxValueBytes());
         lock.lock();
         try {
@@ -78,7 +87,7 @@ public final class PipelinedAppender implements Appender {
                     new Entry(
                             batch,
                             deadline,
-                            deadline.hasPassed() ? Optional.empty() : propose(batch));
+                            deadline.hasPassed() ? Optional.empty() : propose(batch, command));
             if (onlyIfProposed && entry.proposal().isEmpty()) {
                 return Optional.empty();
             }
@@ -118,7 +127,8 @@ public final class PipelinedAppender implements Appender {
         };
     }
 
-    private Optional<CompletableFuture<Acknowledged>> propose(Batch batch) {
+    private Optional<CompletableFuture<Acknowledged>> propose(
+            Batch batch, Optional<byte[]> command) {
         if (hasFailed) {
             return Optional.empty();
         }
@@ -130,7 +140,7 @@ public final class PipelinedAppender implements Appender {
             }
         }
         return inFlight.stream().allMatch(Entry::mayBeCommitted)
-                ? Optional.of(proposals.submit(batch, term))
+                ? Optional.of(proposals.submit(batch, command, term))
                 : Optional.empty();
     }
 
