@@ -159,6 +159,12 @@ final class BatchQueue {
         }
     }
 
+    /// Tells every batch that the process has paused.
+    void paused() {
+        inFlight.forEach(ProducerBatch::paused);
+        waiting.forEach(ProducerBatch::paused);
+    }
+
     /// Removes the waiting batches that have expired.
     List<ProducerBatch> expire(long now) {
         List<ProducerBatch> expired = new ArrayList<>();
@@ -178,7 +184,12 @@ final class BatchQueue {
 
     /// Removes all batches. The log may still store those in flight.
     List<ProducerBatch> giveUp() {
-        takeBack(true);
+        return removeAll(true);
+    }
+
+    /// Removes all batches. `mayBeStored` is false if the stream was rejected as a whole.
+    List<ProducerBatch> removeAll(boolean mayBeStored) {
+        takeBack(mayBeStored);
         List<ProducerBatch> all = new ArrayList<>(waiting);
         waiting.clear();
         return all;

@@ -129,7 +129,7 @@ final class SendBuffer {
 
     // A pause of this process counts for no timeout: the cluster may have been well all the time.
     private long now() {
-        return queue.isEmpty() ? clock.afterIdling() : clock.now(logic::paused);
+        return queue.isEmpty() ? clock.afterIdling() : clock.now(queue::paused);
     }
 
     /// Takes no more sends. The sender thread stops when every batch has its result.

@@ -2,11 +2,8 @@ package proglog.loadbalance;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
 import proglog.ProducerForgottenException;
@@ -26,8 +23,6 @@ final class SenderLogic {
 
     private final ProducerConfig config;
     private final BatchQueue queue;
-    // Held weakly: a batch is forgotten here when it has left the queue.
-    private final Set<ProducerBatch> sent = Collections.newSetFromMap(new WeakHashMap<>());
     private final Supplier<ProduceConnection> connections;
     private Optional<ProduceConnection> connection = Optional.empty();
     private String lastTrouble = "no server accepted the batch";
@@ -139,20 +134,7 @@ final class SenderLogic {
         if (!queue.hasInFlight()) {
             heardAt = now;
         }
-        ProducerBatch next = queue.next();
-        sent.add(next);
-        return new Step.Send(connection.orElseThrow(), next);
-    }
-
-    /// The process has paused.
-    void paused() {
-        sent.forEach(ProducerBatch::paused);
-    }
-
-    // The stream was rejected as a whole, and every other one will be.
-    private List<ProducerBatch> allRefused() {
-        queue.ended(new LogUnavailableException("the log was replaced"));
-        return queue.giveUp();
+        return new Step.Send(connection.orElseThrow(), queue.next());
     }
 
     /// Whether there is a batch to send, and a connection that takes it.
@@ -202,7 +184,7 @@ final class SenderLogic {
         List<ProducerBatch> failed =
                 switch (failure) {
                     case ProducerForgottenException forgotten -> queue.forgotten();
-                    case LogReplacedException replaced -> allRefused();
+                    case LogReplacedException replaced -> queue.removeAll(false);
                     default -> queue.ended(failure).stream().toList();
                 };
         pausesUntil = wasIdle ? now : now + queue.pauseNanos();

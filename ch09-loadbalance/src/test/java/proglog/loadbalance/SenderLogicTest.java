@@ -204,7 +204,7 @@ final class SenderLogicTest {
         ProduceConnection connection = ready(0);
         send(0);
 
-        logic.paused();
+        queue.paused();
         logic.ended(connection, new OutcomeUnknownException("who knows"), 0);
         failExpired(0);
 
