@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UTFDataFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import proglog.Task;
 ///
 /// @param path its name in messages
 /// @param opener opens its bytes, which may come from a pipe
-record BackupFile(Path path, BackupSource.Opener opener) implements BackupReader {
+record BackupFile(Path path, BackupSource.Opener opener) {
 
     static final int MAGIC = 0x504C424B; // PLBK
     static final int VERSION = 1;
@@ -42,6 +43,13 @@ record BackupFile(Path path, BackupSource.Opener opener) implements BackupReader
     /// @param bytes total size of the files
     record Content(int files, long bytes) {}
 
+    /// Receives the files of a backup.
+    interface FileReader {
+
+        /// Reads the `size` bytes of the file `name` from `content`.
+        void read(String name, long size, InputStream content) throws IOException;
+    }
+
     /// Rejects a name that could leave the target directory.
     static void requireName(String name) throws IOException {
         if (!name.matches(NAME)) {
@@ -54,9 +62,9 @@ record BackupFile(Path path, BackupSource.Opener opener) implements BackupReader
         return read((_, size, content) -> content.skipNBytes(size));
     }
 
-    @Override
-    public Content readFrom(BackupSource.Opener source, FileReader reader) throws IOException {
-        return new BackupFile(path, source).read(reader);
+    /// The same, and gives each file to `reader` on the way.
+    Content verify(FileReader reader) throws IOException {
+        return read(reader);
     }
 
     @Task("10.4")

@@ -1,7 +1,5 @@
 package proglog.agent;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,21 +52,8 @@ public final class BackupSource {
     }
 
     /// Gives each file to `reader`; fails unless the backup is complete and its checksum matches.
-    void read(BackupReader.FileReader reader) throws IOException {
-        BackupFile file = new BackupFile(name);
-        if (BackupReader.class.isInstance(file)) {
-            var _ = BackupReader.class.cast(file).readFrom(this::decompressed, reader);
-            return;
-        }
-        // A reader's earlier answer to task 10.4 verifies only a plain file, in a pass of its own.
-        int files = file.verify().files();
-        try (var in = new DataInputStream(new BufferedInputStream(decompressed()))) {
-            in.skipNBytes(2L * Integer.BYTES); // magic and version
-            for (int i = 0; i < files; i++) {
-                in.skipNBytes(1);
-                reader.read(in.readUTF(), in.readLong(), in);
-            }
-        }
+    void read(BackupFile.FileReader reader) throws IOException {
+        var _ = new BackupFile(name, this::decompressed).verify(reader);
     }
 
     IOException damaged() {

@@ -2,9 +2,7 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
@@ -65,11 +63,7 @@ abstract class SettingsCommand implements Callable<Integer> {
 
     /// Merges `flags` with the other sources of settings.
     Configuration read(Map<Setting, String> flags) throws IOException {
-        // A reader's copy of Configuration may take the launcher's variables for typos of a
-        // setting.
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        environment.keySet().removeAll(Set.of("PROGLOG_HOME", "PROGLOG_MINE"));
-        return Configuration.read(flags, environment);
+        return Configuration.read(flags, System.getenv());
     }
 
     /// Runs the command.
