@@ -17,7 +17,7 @@
   <properties>
     <tests.flags>@../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
-    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterConnection*,*.TopicConsumeCommand*,*.ServersCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Restore,*.DevCommand*,*.DevNode*,*.MoveCommand*,*.ProcessControl,*.ReadyWait,*.BackupProgress*,*.NamedBackups*,*.LastEntries,*.HttpLogs,*.PeerStatusClient,*.PartitionRoutes*,*.GroupRoutes*,*.TopicRoutes*,*.TopicLogs*,*.TopicPositions*</pit.excludedClasses>
+    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterConnection*,*.TopicConsumeCommand*,*.ServersCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Broker,*.agent.Restore,*.DevCommand*,*.DevNode*,*.MoveCommand*,*.ProcessControl,*.ReadyWait,*.BackupProgress*,*.NamedBackups*,*.LastEntries,*.HttpLogs,*.PeerStatusClient,*.PartitionRoutes*,*.GroupRoutes*,*.TopicRoutes*,*.TopicLogs*,*.TopicPositions*</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.excludedTests>*ServeProcessTest,*BrowserTest,*RollingRestartTest</pit.excludedTests>
   </properties>

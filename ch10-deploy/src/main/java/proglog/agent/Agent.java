@@ -4,14 +4,11 @@ import io.grpc.BindableService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.CommitLog;
 import proglog.Task;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
@@ -19,17 +16,12 @@ import proglog.consensus.node.NodeWiring;
 import proglog.console.Console;
 import proglog.console.SettingView;
 import proglog.grpc.LogServer;
-import proglog.grpc.LogService;
 import proglog.grpc.Parts;
-import proglog.kafka.KafkaPort;
-import proglog.loadbalance.ClusterService;
 import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.HealthMetrics;
-import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
-import proglog.security.Action;
 import proglog.security.Security;
 
 /// A complete node: starts all components in order and closes them in reverse. Thread-safe.
@@ -104,52 +96,20 @@ public final class Agent implements AutoCloseable {
         NamedLogs logs = new NamedLogs(config.zone());
         ReplicatedNode node =
                 wiring.join(config.node(), log -> List.of(console.service(log)), logs::around);
-        BindableService named =
-                parts.add(logs, NamedLogs::close)
-                        .start(
-                                node.log(),
-                                node.network(),
-                                config.node().consensus(),
-                                config.maxLogCopies(),
-                                clients.rules(),
-                                telemetry,
-                                BackupService::open);
-        health.addReady("logs", logs::starting);
+        Broker broker =
+                new Broker(logs, node.log(), node.network(), clients.rules(), telemetry, parts);
+        List<BindableService> services = broker.start(config, health);
         admin.addNote("logs", logs::readinessNote);
         parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
-        CommitLog metered = MeteredLog.over(node.log(), telemetry);
-        console.start(admin, node.network(), node.log(), metered);
-        parts.add(console, Console::close).show(logs, clients.rules(), admin);
-        new HttpLogs(metered, logs).addTo(admin);
-        BackupService backups =
-                BackupService.open(node.log().consensus(), config.data())
-                        .with(new NamedBackups(logs, clients.rules()));
+        broker.serveHttp(admin, console);
         if (config.kafka().isPresent()) {
-            String id = config.node().clusterId();
-            KafkaPort kafka =
-                    KafkaPort.start(
-                            config.kafka().get(), logs.topics(), clients, telemetry.meter(), id);
-            FileMetrics.showUsers(parts, telemetry.meter(), parts.add(kafka, KafkaPort::close));
+            broker.serveKafka(config.kafka().get(), clients, config.node().clusterId());
         }
-        LogService records = new LogService(node.log().forClients(metered), node.log()::nodes);
-        BindableService balancer = logs.balancerService(clients.rules());
         LogServer server =
-                serve(
-                        wiring,
-                        config,
-                        List.of(records, logs.clusterService(), named, balancer, backups));
+                wiring.serve(config.rpcBind(), services, Broker.actions(), NamedLogs::object);
         // The first step of closing.
         parts.add(logs, config.node().leavesOnStop() ? NamedLogs::leave : NamedLogs::handOver);
         return new Agent(config, parts, health, node, server, admin);
-    }
-
-    private static LogServer serve(
-            NodeWiring wiring, AgentConfig config, List<BindableService> services)
-            throws IOException {
-        Map<String, List<Action>> actions = new HashMap<>(ClusterService.actions());
-        actions.putAll(NamedLogs.actions());
-        actions.putAll(BackupService.actions());
-        return wiring.serve(config.rpcBind(), services, actions, NamedLogs::object);
     }
 
     /// The replicated log on this node.

@@ -9,7 +9,7 @@
 /// [Agent] wires the parts by hand, starts them in order and closes them in reverse. A stopping
 /// node first reports that it is not ready, then transfers leadership, then finishes its calls. No
 /// acknowledged record depends on that order, because a node must survive `kill -9` anyway.
-/// [AdminGate] decides who may use the admin port.
+/// [Broker] adds the topics and their services. [AdminGate] decides who may use the admin port.
 ///
 /// A backup is a Raft snapshot taken after a barrier ([BackupService]), in one file with a checksum
 /// ([BackupFile]). The voters are an entry in Raft's log, so [Restore] writes one entry to make a

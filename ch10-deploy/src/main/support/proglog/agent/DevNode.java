@@ -1,6 +1,5 @@
 package proglog.agent;
 
-import io.grpc.BindableService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.ConsensusMetrics;
@@ -20,31 +18,29 @@ import proglog.consensus.ReplicatedLogConfig;
 import proglog.consensus.jraft.JRaftConsensus;
 import proglog.consensus.node.NodeChecks;
 import proglog.consensus.positions.PositionCommand;
-import proglog.console.Console;
 import proglog.console.SettingView;
 import proglog.grpc.LogServer;
-import proglog.grpc.LogService;
 import proglog.grpc.Parts;
 import proglog.http.Caller;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
 import proglog.kafka.DevListener;
-import proglog.kafka.KafkaPort;
 import proglog.named.NamedLogs;
+import proglog.named.Topics;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
-import proglog.observability.MeteredLog;
 import proglog.observability.RequestMetrics;
 import proglog.observability.StorageMetrics;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.MutualTls;
+import proglog.security.Security;
 import proglog.security.Subject;
 
-/// The node of `proglog dev`: a cluster of one, whose clients need no certificate and may do
-/// everything. Unlike an [Agent] it has no gossip and no ACL, so it starts sooner. Not thread-safe.
+/// A cluster of one, for `proglog dev` and the test kit. Unlike an [Agent] it has no gossip, so it
+/// starts sooner and needs no flags for the JVM. Not thread-safe.
 public final class DevNode {
 
     private static final Duration START = Duration.ofMinutes(1);
@@ -68,14 +64,15 @@ public final class DevNode {
     private final Health health = new Health();
     private final NamedLogs logs = new NamedLogs();
 
-    private DevNode(AgentConfig config, Parts parts) {
+    private DevNode(AgentConfig config, Telemetry telemetry, Parts parts) {
         this.config = config;
         this.parts = parts;
-        this.telemetry = parts.add(Telemetry.start(config.telemetry()), Telemetry::close);
+        this.telemetry = telemetry;
     }
 
-    /// Starts the node and adds its components to `parts`, also if it fails. Returns when the node
-    /// serves, with a future like [Agent#failure].
+    /// Starts the node of `proglog dev`, whose clients need no certificate and may do everything.
+    /// Adds its components to `parts`, also if it fails. Returns when the node serves, with a
+    /// future like [Agent#failure].
     ///
     /// @param peer for the Raft port on loopback, where the node calls itself
     /// @param kafkaClusterId what Kafka's clients are told
@@ -86,69 +83,54 @@ public final class DevNode {
             String kafkaClusterId,
             Parts parts)
             throws IOException {
-        DevNode node = new DevNode(AgentConfig.of(settings), parts);
+        AgentConfig config = AgentConfig.of(settings);
+        Telemetry telemetry = parts.add(Telemetry.start(config.telemetry()), Telemetry::close);
+        DevNode node = new DevNode(config, telemetry, parts);
+        AdminServer admin = parts.add(node.startAdmin(peer), AdminServer::close);
+        LogServer.Builder server = LogServer.builder().measure(RequestMetrics.in(telemetry));
+        Broker broker = node.serve(peer.join(), EVERYONE, server);
         List<SettingView> chosen =
                 settings.shown().stream().filter(one -> !one.origin().equals("default")).toList();
-        ReplicatedLog log = node.serve(peer, chosen);
-        parts.add(
-                KafkaPort.startForDev(
-                        listeners,
-                        SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
-                        node.logs.topics(),
-                        node.telemetry.meter(),
-                        kafkaClusterId),
-                KafkaPort::close);
+        broker.serveHttp(admin, AdminPort.console(config, chosen, admin, telemetry));
+        int autoCreate = SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE));
+        broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId);
         var _ = Deadline.after(START).poll(POLL_PERIOD, () -> node.logs.starting().isEmpty());
         node.health.started();
-        return log.consensus().failure();
+        return broker.failure();
     }
 
-    private ReplicatedLog serve(CompletableFuture<MutualTls> peer, List<SettingView> settings)
+    /// Starts the node of the test kit, which `clients` guards and which has no admin port. Adds
+    /// its components to `parts`, also if it fails. Returns the topics for Kafka's port, which the
+    /// kit loads apart from the application's `kafka-clients`.
+    public static Topics startEmbedded(AgentConfig config, Security clients, Parts parts)
             throws IOException {
-        AdminServer admin =
-                parts.add(
-                        AdminServer.start(
-                                config.admin().bind(),
-                                health,
-                                telemetry.prometheus()::scrape,
-                                DevNode::admit,
-                                () -> peer.join().acceptOperator()),
-                        AdminServer::close);
+        DevNode node = new DevNode(config, Telemetry.off(), parts);
+        MutualTls peer = parts.add(MutualTls.open(config.peer()), MutualTls::close);
+        LogServer.Builder server =
+                clients.guard(LogServer.builder(), Broker.actions(), NamedLogs::object);
+        var _ = node.serve(peer, clients.rules(), server);
+        return node.logs.topics();
+    }
+
+    private AdminServer startAdmin(CompletableFuture<MutualTls> peer) throws IOException {
+        return AdminServer.start(
+                config.admin().bind(),
+                health,
+                telemetry.prometheus()::scrape,
+                DevNode::admit,
+                () -> peer.join().acceptOperator());
+    }
+
+    private Broker serve(MutualTls peer, Authorizer rules, LogServer.Builder server)
+            throws IOException {
         PeerNetwork network =
-                parts.add(
-                        PeerNetwork.open(peer.join(), config.node().clusterId()),
-                        PeerNetwork::close);
+                parts.add(PeerNetwork.open(peer, config.node().clusterId()), PeerNetwork::close);
         ReplicatedLog log = lead(network);
-        BindableService named =
-                parts.add(logs, NamedLogs::close)
-                        .start(
-                                log,
-                                network,
-                                config.node().consensus(),
-                                config.maxLogCopies(),
-                                EVERYONE,
-                                telemetry,
-                                BackupService::open);
-        health.addReady("logs", logs::starting);
-        CommitLog metered = MeteredLog.over(log, telemetry);
-        Console console = AdminPort.console(config, settings, admin, telemetry);
-        console.start(admin, network, log, metered);
-        parts.add(console, Console::close).show(logs, EVERYONE, admin);
-        new HttpLogs(metered, logs).addTo(admin);
+        Broker broker = new Broker(logs, log, network, rules, telemetry, parts);
+        broker.start(config, health).forEach(server::serve);
         parts.add(
-                LogServer.builder()
-                        .measure(RequestMetrics.in(telemetry))
-                        .identify(log.positions()::logId)
-                        .serve(new LogService(log.forClients(metered), log::nodes))
-                        .serve(logs.clusterService())
-                        .serve(named)
-                        .serve(logs.balancerService(EVERYONE))
-                        .serve(
-                                BackupService.open(log.consensus(), config.data())
-                                        .with(new NamedBackups(logs, EVERYONE)))
-                        .start(config.rpcBind()),
-                LogServer::close);
-        return log;
+                server.identify(log.positions()::logId).start(config.rpcBind()), LogServer::close);
+        return broker;
     }
 
     private ReplicatedLog lead(PeerNetwork network) throws IOException {

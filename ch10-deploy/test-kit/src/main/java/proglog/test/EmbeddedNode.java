@@ -1,13 +1,11 @@
 package proglog.test;
 
-import io.grpc.BindableService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -17,23 +15,13 @@ import java.util.Optional;
 import proglog.HostPort;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
+import proglog.agent.DevNode;
 import proglog.agent.Setting;
 import proglog.cli.FreePorts;
-import proglog.consensus.ConsensusConfig;
-import proglog.consensus.PeerNetwork;
-import proglog.consensus.ReplicatedLog;
-import proglog.consensus.ReplicatedLogConfig;
-import proglog.consensus.jraft.JRaftConsensus;
-import proglog.grpc.LogServer;
-import proglog.grpc.LogService;
 import proglog.grpc.Parts;
 import proglog.kafka.KafkaConfig;
-import proglog.loadbalance.ClusterService;
-import proglog.named.NamedLogs;
-import proglog.observability.Telemetry;
-import proglog.security.Action;
+import proglog.named.Topics;
 import proglog.security.CertsCommand;
-import proglog.security.MutualTls;
 import proglog.security.Security;
 import proglog.security.TlsFiles;
 
@@ -41,7 +29,6 @@ import proglog.security.TlsFiles;
 /// class and [KafkaClasses] name the node's classes, which Java 21 cannot load. Not thread-safe.
 final class EmbeddedNode {
 
-    private static final Duration START = Duration.ofSeconds(60);
     private static final List<Setting> SETTINGS =
             List.of(
                     Setting.MAX_LOG_COPIES,
@@ -54,14 +41,15 @@ final class EmbeddedNode {
                     Setting.KAFKA_PLAINTEXT,
                     Setting.KAFKA_AUTO_CREATE);
 
-    private final Parts parts = new Parts();
-    private final NamedLogs logs = new NamedLogs();
+    private final Parts parts;
     private final ScratchFolder folder;
     private final AgentConfig config;
     private final Security security;
+    private final Topics topics;
     private Optional<String> kafka = Optional.empty(); // the open Kafka port's address
 
-    private EmbeddedNode(ScratchFolder folder, AgentConfig config) throws IOException {
+    private EmbeddedNode(ScratchFolder folder, AgentConfig config, Parts parts) throws IOException {
+        this.parts = parts;
         this.folder = folder;
         this.config = config;
         this.security =
@@ -69,6 +57,7 @@ final class EmbeddedNode {
                         Security.open(
                                 config.server(), config.access().model(), config.access().policy()),
                         Security::close);
+        this.topics = DevNode.startEmbedded(config, security, parts);
     }
 
     static EmbeddedNode start(ScratchFolder folder, Map<String, String> own) throws IOException {
@@ -80,55 +69,17 @@ final class EmbeddedNode {
                 (chosen, free) -> chosen.equals("0") ? free : chosen);
         AgentConfig config = AgentConfig.of(Configuration.withoutFile(settings, Map.of()));
         makeCertificates(folder.certificates());
-        EmbeddedNode node = new EmbeddedNode(folder, config);
+        Parts parts = new Parts();
         try {
-            node.start();
+            EmbeddedNode node = new EmbeddedNode(folder, config, parts);
             if (own.containsKey(Setting.KAFKA_PORT.key())) {
                 var unused = node.kafkaAddress();
             }
             return node;
         } catch (IOException | RuntimeException failure) {
-            node.close();
+            parts.close();
             throw failure;
         }
-    }
-
-    private void start() throws IOException {
-        ConsensusConfig raft = config.node().consensus();
-        MutualTls peer =
-                parts.add(
-                        MutualTls.open(TlsFiles.in(folder.certificates(), "peer")),
-                        MutualTls::close);
-        PeerNetwork network = parts.add(PeerNetwork.open(peer, "test"), PeerNetwork::close);
-        ReplicatedLog log =
-                parts.add(
-                        ReplicatedLog.join(
-                                logs.around(JRaftConsensus.engine(raft, network)),
-                                network,
-                                ReplicatedLogConfig.of(raft.self(), raft.directory())),
-                        ReplicatedLog::close);
-        network.start(
-                config.node().raftBind()); // the node calls itself there about consumer groups
-        BindableService named =
-                parts.add(logs, NamedLogs::close)
-                        .start(
-                                log,
-                                network,
-                                raft,
-                                config.maxLogCopies(),
-                                security.rules(),
-                                Telemetry.off(),
-                                NamedLogs.Backups.NONE);
-        Map<String, List<Action>> actions = new HashMap<>(ClusterService.actions());
-        actions.putAll(NamedLogs.actions());
-        parts.add(
-                security.guard(LogServer.builder(), actions, NamedLogs::object)
-                        .serve(new LogService(log.forClients(log), log::nodes))
-                        .serve(new ClusterService(log))
-                        .serve(named)
-                        .start(config.rpcBind()),
-                LogServer::close);
-        var unused = log.consensus().awaitLeader(START);
     }
 
     String target() {
@@ -139,16 +90,8 @@ final class EmbeddedNode {
     String kafkaAddress() throws IOException {
         if (kafka.isEmpty()) {
             KafkaConfig port = config.kafka().orElseThrow();
-            kafka =
-                    Optional.of(
-                            HostPort.of(
-                                            KafkaClasses.start(
-                                                    port,
-                                                    logs.topics(),
-                                                    security,
-                                                    folder.path(),
-                                                    parts))
-                                    .toString());
+            var address = KafkaClasses.start(port, topics, security, folder.path(), parts);
+            kafka = Optional.of(HostPort.of(address).toString());
         }
         return kafka.get();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,9 +17,13 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
+import proglog.agent.Backup;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
+import proglog.named.v1.BalancerGrpc;
+import proglog.named.v1.RebalanceRequest;
 
 @Tag("seconds")
 final class ProglogExtensionTest {
@@ -43,6 +48,27 @@ final class ProglogExtensionTest {
 
             assertThatIllegalStateException().isThrownBy(() -> proglog.logs().create("third"));
         }
+    }
+
+    @Test
+    void theNodeWritesABackupWithItsTopics(Proglog proglog, @TempDir Path directory)
+            throws IOException {
+        Path file = directory.resolve("backup");
+
+        assertThat(Backup.write(proglog.channel(), file)).startsWith("wrote ");
+
+        assertThat(Backup.verify(file)).contains("can be restored");
+        assertThat(file).content(StandardCharsets.ISO_8859_1).contains("pen: 2");
+    }
+
+    @Test
+    void theNodePlansARebalance(Proglog proglog) {
+        var balancer =
+                BalancerGrpc.newBlockingStub(proglog.channel())
+                        .withDeadlineAfter(Duration.ofSeconds(30));
+
+        assertThat(balancer.rebalance(RebalanceRequest.getDefaultInstance()).getMovesList())
+                .isEmpty();
     }
 
     // As after the last test of a class. The many files make the deletion last.

@@ -31,3 +31,5 @@
 /// `PrivateFieldTest` lists the fields.
 @NullMarked
 package proglog.consensus.jraft;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,112 @@
+package proglog.agent;
+
+import io.grpc.BindableService;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import proglog.CommitLog;
+import proglog.consensus.ConsensusConfig;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.ReplicatedLog;
+import proglog.console.Console;
+import proglog.grpc.LogService;
+import proglog.grpc.Parts;
+import proglog.kafka.DevListener;
+import proglog.kafka.KafkaConfig;
+import proglog.kafka.KafkaPort;
+import proglog.loadbalance.ClusterService;
+import proglog.named.NamedLogs;
+import proglog.observability.AdminServer;
+import proglog.observability.Health;
+import proglog.observability.MeteredLog;
+import proglog.observability.Telemetry;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.security.Security;
+
+/// Wires the broker on top of a node's default log: topics, the services for clients with their
+/// permissions, backups, the balancer and Kafka's port. An [Agent] and a [DevNode] join a cluster
+/// in their own ways, and then start this. Not thread-safe.
+final class Broker {
+
+    private final NamedLogs logs;
+    private final ReplicatedLog log;
+    private final PeerNetwork network;
+    private final Authorizer rules;
+    private final Telemetry telemetry;
+    private final Parts parts;
+    private final CommitLog metered;
+
+    /// @param log the default log, whose engine comes from [NamedLogs#around] of `logs`
+    /// @param parts gets everything that the broker starts
+    Broker(
+            NamedLogs logs,
+            ReplicatedLog log,
+            PeerNetwork network,
+            Authorizer rules,
+            Telemetry telemetry,
+            Parts parts) {
+        this.logs = logs;
+        this.log = log;
+        this.network = network;
+        this.rules = rules;
+        this.telemetry = telemetry;
+        this.parts = parts;
+        this.metered = MeteredLog.over(log, telemetry);
+    }
+
+    /// Starts the node's replicas, and returns the services for clients. Call this first.
+    List<BindableService> start(AgentConfig config, Health health) throws IOException {
+        ConsensusConfig raft = config.node().consensus();
+        int replicas = config.maxLogCopies();
+        BindableService topics =
+                parts.add(logs, NamedLogs::close)
+                        .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
+        health.addReady("logs", logs::starting);
+        return List.of(
+                new LogService(log.forClients(metered), log::nodes),
+                logs.clusterService(),
+                topics,
+                logs.balancerService(rules),
+                BackupService.open(log.consensus(), config.data())
+                        .with(new NamedBackups(logs, rules)));
+    }
+
+    /// The permissions that the methods of the services require.
+    static Map<String, List<Action>> actions() {
+        Map<String, List<Action>> actions = new HashMap<>(ClusterService.actions());
+        actions.putAll(NamedLogs.actions());
+        actions.putAll(BackupService.actions());
+        return actions;
+    }
+
+    /// See [Agent#failure].
+    CompletableFuture<String> failure() {
+        return log.consensus().failure();
+    }
+
+    /// Serves `console` and the HTTP API on the admin port.
+    void serveHttp(AdminServer admin, Console console) throws IOException {
+        console.start(admin, network, log, metered);
+        parts.add(console, Console::close).show(logs, rules, admin);
+        new HttpLogs(metered, logs).addTo(admin);
+    }
+
+    /// Opens Kafka's port for the callers that `clients` admits.
+    void serveKafka(KafkaConfig config, Security clients, String clusterId) throws IOException {
+        KafkaPort port =
+                KafkaPort.start(config, logs.topics(), clients, telemetry.meter(), clusterId);
+        FileMetrics.showUsers(parts, telemetry.meter(), parts.add(port, KafkaPort::close));
+    }
+
+    /// Opens Kafka's port for everyone.
+    void serveKafkaForDev(List<DevListener> listeners, int autoCreate, String clusterId)
+            throws IOException {
+        parts.add(
+                KafkaPort.startForDev(
+                        listeners, autoCreate, logs.topics(), telemetry.meter(), clusterId),
+                KafkaPort::close);
+    }
+}
