@@ -315,7 +315,7 @@ final class PartitionCommandsTest {
                     produce --topic new | to create it: ./proglog topic create new
                     topic delete --yes | name at least one topic
                     topic delete orders:1 --yes | one partition of the topic 'orders'
-                    topic delete kafka:groups --yes | not a valid topic name
+                    topic delete kafka:groups --yes | is internal
                     topic delete --regex * | not a regular expression
                     topic create orders | there is a topic 'orders' already
                     topic create new -r 3 | the number of nodes, which is 1
