@@ -1,33 +1,28 @@
 package proglog.learn;
 
 import java.util.List;
-import java.util.Map;
 
-/// Draws the map of the course as SVG: a line for each chapter, a station for each stage, and a
-/// label for each side trip. For one thread only.
+/// Draws the map of the course as SVG: below each chapter's title, a line of stages for each way.
+/// For one thread only.
 final class MapPicture {
 
-    private static final Map<Integer, String> CHAPTERS =
-            Map.of(
-                    1, "a log in memory",
-                    3, "files",
-                    4, "gRPC",
-                    5, "security",
-                    6, "telemetry",
-                    7, "membership",
-                    8, "Raft",
-                    9, "clients",
-                    10, "a cluster");
+    private static final String STYLES =
+            """
+            .main { stroke: #0b5cad; fill: #0b5cad } .full { stroke: #b3540a; fill: #b3540a }
+            .trip { stroke: #6e7781; fill: #fff } line { stroke-width: 5 }
+            line.trip { stroke-width: 2; stroke-dasharray: 3 3 } .stage { font-size: 13px }
+            .on-main, .on-full { fill: #fff }
+            """;
 
-    private static final int WIDTH = 900;
-    private static final int TRUNK = 170;
-    private static final int TOP = 104;
-    private static final int ROW = 52;
-    private static final int STEP = 44;
+    private static final int TRUNK = 36;
+    private static final int LEFT = 64;
+    private static final int ROW = 31;
+    private static final int GAP = 12;
 
     private final CourseMap map;
-    private final StringBuilder lines = new StringBuilder();
-    private final StringBuilder stations = new StringBuilder(); // drawn over the lines
+    private final Svg svg = new Svg();
+    private int x = LEFT;
+    private int y = 24;
 
     private MapPicture(CourseMap map) {
         this.map = map;
@@ -38,109 +33,83 @@ final class MapPicture {
     }
 
     private String draw() {
-        legend();
-        int y = TOP;
-        for (Chapter chapter : map.stages().stream().map(Stage::chapter).distinct().toList()) {
-            chapter(chapter, y);
-            y += ROW;
-        }
-        line("main", TRUNK, TOP, TRUNK, y);
-        text("name", TRUNK - 22, y, "the exam");
-        station("main", TRUNK, y, "★");
-        text("", TRUNK + 28, y, "your cluster under load and faults, and an open problem");
-        return head(y + 36) + lines + stations + "</svg>\n";
-    }
-
-    private static String head(int height) {
-        return """
-        <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$s %2$s" width="%1$s" role="img">
-        <title>The map of the course: the main road, the full road and the side trips</title>
-        <style>
-        text { font: 14px system-ui, sans-serif; fill: #1f2328; dominant-baseline: central }
-        .main { stroke: #0b5cad; fill: #0b5cad } .full { stroke: #b3540a; fill: #b3540a }
-        .trip { stroke: #6e7781; fill: #fff } line { stroke-width: 6; stroke-linecap: round }
-        line.trip { stroke-width: 2; stroke-dasharray: 2 5 } rect.trip { stroke-width: 1.5 }
-        .stage { font-size: 12px; font-weight: 600; fill: #fff; text-anchor: middle }
-        .name { text-anchor: end } .label { font-size: 12px; text-anchor: middle }
-        </style>
-        <rect width="%1$s" height="%2$s" rx="8" fill="#fff"/>
-        """
-                .formatted(WIDTH, height);
-    }
-
-    private void legend() {
         List<Stage> main = map.on(CourseMap.MAIN);
         List<Stage> more = map.on(CourseMap.FULL);
-        line("main", 24, 24, 60, 24);
-        text(
-                "",
-                72,
-                24,
+        legend(
+                "main",
                 "main road: %s stages, about %s; it ends with your own cluster outliving its leader"
                         .formatted(main.size(), map.time(main)));
-        line("full", 24, 52, 60, 52);
-        text(
-                "",
-                72,
-                52,
+        legend(
+                "full",
                 "full road: %s stages and about %s more".formatted(more.size(), map.time(more)));
-        line("trip", 424, 52, 460, 52);
-        text("", 472, 52, "side trips; each chapter's numbered tasks are one, too");
+        legend("trip", "side trips; each chapter's numbered tasks are one, too");
+        y += 20;
+        map.stages().stream().map(Stage::chapter).distinct().forEach(this::chapter);
+        station("main", y, "★", "the exam: your cluster under load and faults");
+        return svg.document(
+                "The map of the course: the main road, the full road and the side trips",
+                STYLES,
+                y + ROW);
     }
 
-    private void chapter(Chapter chapter, int y) {
-        text("name", TRUNK - 22, y, chapter.number() + " · " + CHAPTERS.get(chapter.number()));
-        int x = stages("main", in(chapter, CourseMap.MAIN), TRUNK, y);
-        x = stages("full", in(chapter, CourseMap.FULL), x, y) + STEP / 2;
-        for (String trip : map.sideTrips()) {
-            List<Stage> stages = in(chapter, trip);
-            if (!stages.isEmpty()) {
-                String last = stages.size() > 1 ? "–" + stages.getLast().id() : "";
-                x = trip(stages.getFirst().id() + last + " " + trip, x, y);
-            }
-        }
+    private void legend(String style, String words) {
+        svg.line(style, TRUNK - 15, y, TRUNK + 15, y);
+        svg.text("", LEFT, y, words);
+        y += 24;
+    }
+
+    private void chapter(Chapter chapter) {
+        int top = y;
+        nextRow();
+        stages("main", in(chapter, CourseMap.MAIN));
+        stages("full", in(chapter, CourseMap.FULL));
+        map.sideTrips().forEach(trip -> stages("trip", in(chapter, trip)));
+        y += ROW + GAP;
+        svg.line("main", TRUNK, top, TRUNK, y);
+        station(
+                in(chapter, CourseMap.MAIN).isEmpty() ? "full" : "main",
+                top,
+                String.valueOf(chapter.number()),
+                chapter.title());
+    }
+
+    private void station(String style, int middle, String sign, String title) {
+        svg.box(style, TRUNK - 15, middle - 15, 30, 30, 15);
+        svg.text("middle bold on-" + style, TRUNK, middle, sign);
+        svg.text("bold", LEFT, middle, title);
     }
 
     private List<Stage> in(Chapter chapter, String way) {
         return map.on(way).stream().filter(stage -> stage.chapter().equals(chapter)).toList();
     }
 
-    // Returns where the line ends.
-    private int stages(String style, List<Stage> stages, int from, int y) {
-        int x = from;
+    // A way shares a row with the one before it only if it fits there as a whole.
+    private void stages(String style, List<Stage> stages) {
+        makeRoom(stages.stream().mapToInt(stage -> width(stage) + GAP).sum());
         for (Stage stage : stages) {
-            line(style, x, y, x + STEP, y);
-            x += STEP;
-            station(style, x, y, stage.id());
+            int width = width(stage);
+            makeRoom(width + GAP);
+            if (!stage.equals(stages.getFirst())) {
+                svg.line(style, x - GAP, y, x, y);
+            }
+            svg.box(style, x, y - 12, width, 24, 12);
+            svg.text("stage middle on-" + style, x + width / 2, y - 1, stage.shortName());
+            x += width + GAP;
         }
-        return x;
     }
 
-    private int trip(String label, int from, int y) {
-        int left = from + 18;
-        int width = 7 * label.length() + 16;
-        line("trip", from - 6, y, left, y);
-        stations.append(
-                "<rect class=\"trip\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"26\" rx=\"13\"/>\n"
-                        .formatted(left, y - 13, width));
-        text("label", left + width / 2, y, label);
-        return left + width;
+    private void makeRoom(int width) {
+        if (x > LEFT && x + width > Svg.WIDTH) {
+            nextRow();
+        }
     }
 
-    private void station(String style, int x, int y, String name) {
-        stations.append(
-                "<circle class=\"%s\" cx=\"%s\" cy=\"%s\" r=\"16\"/>\n".formatted(style, x, y));
-        text("stage", x, y, name);
+    private void nextRow() {
+        x = LEFT;
+        y += ROW;
     }
 
-    private void line(String style, int x1, int y1, int x2, int y2) {
-        lines.append(
-                "<line class=\"%s\" x1=\"%s\" y1=\"%s\" x2=\"%s\" y2=\"%s\"/>\n"
-                        .formatted(style, x1, y1, x2, y2));
-    }
-
-    private void text(String style, int x, int y, String words) {
-        stations.append(
-                "<text class=\"%s\" x=\"%s\" y=\"%s\">%s</text>\n".formatted(style, x, y, words));
+    private static int width(Stage stage) {
+        return 7 * stage.shortName().length() + 20;
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.learn.CourseMap.FULL;
 import static proglog.learn.CourseMap.MAIN;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +14,8 @@ final class MapTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
-    private final CourseMap map = CourseMap.of(new Course(ROOT, ROOT));
+    private final Course course = new Course(ROOT, ROOT);
+    private final CourseMap map = CourseMap.of(course);
 
     @Test
     void hasALineForEachStageAndNoOther() {
@@ -55,11 +54,19 @@ final class MapTest {
     }
 
     @Test
-    void isWhatThePictureShows() throws IOException {
-        Path drawn = Files.writeString(Path.of("target/map.svg"), MapPicture.of(map));
+    void isWhatThePicturesShow() {
+        ProjectFiles drawn = ProjectFiles.NONE.with("docs/map.svg", MapPicture.of(map));
+        for (Chapter chapter : course.chapters()) {
+            drawn = drawn.with(chapter.name() + "/system.svg", SystemPicture.of(map, chapter));
+        }
+        drawn.writeTo(Path.of("target/pictures"));
 
-        assertThat(Chapter.read(ROOT.resolve("docs/map.svg")))
-                .withFailMessage("docs/map.svg is outdated; copy tools/checks/%s over it", drawn)
-                .isEqualTo(Chapter.read(drawn));
+        drawn.texts()
+                .forEach((name, text) ->
+                        assertThat(Chapter.read(ROOT.resolve(name)))
+                                .withFailMessage(
+                                        "%s is outdated: cp -r tools/checks/target/pictures/* .",
+                                        name)
+                                .isEqualTo(text));
     }
 }

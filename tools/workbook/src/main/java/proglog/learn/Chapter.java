@@ -44,6 +44,17 @@ record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter
         return module.equals(folder) ? List.of(main.resolve("java")) : Folders.list(main);
     }
 
+    /// The words of its README's title: `bytes that survive`.
+    String title() {
+        return read(folder.resolve(Section.README))
+                .lines()
+                .limit(1)
+                .filter(line -> line.startsWith("# Chapter "))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip())
+                .findFirst()
+                .orElse(name());
+    }
+
     /// The pages that may have stages, from its folder: its README, and those of its directories.
     List<String> pages() {
         return Stream.concat(Stream.of(folder), Folders.list(folder).stream())
