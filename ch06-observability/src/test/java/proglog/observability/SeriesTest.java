@@ -100,6 +100,7 @@ final class SeriesTest {
     void isInTheManual() throws IOException {
         List<String> listed =
                 Files.readAllLines(Path.of("..", "docs", "metrics.md")).stream()
+                        .dropWhile(line -> !line.equals("### Of calls and the default log"))
                         .takeWhile(line -> !line.equals("### Of a node"))
                         .filter(line -> line.matches("\\| `(rpc|proglog)\\.[a-z.]+` \\|.*"))
                         .map(line -> line.replaceFirst(" \\|[^|]*\\|$", ""))

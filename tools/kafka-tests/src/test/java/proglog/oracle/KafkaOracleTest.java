@@ -28,7 +28,7 @@ import proglog.Background;
 import proglog.clients.LocalCluster;
 import proglog.oracle.Story.Finding;
 
-/// A node responds as Kafka does, except for what `docs/kafka.md` lists. `ORACLE_SEEDS=17` in the
+/// A node responds as Kafka does, except for the [Differences]. `ORACLE_SEEDS=17` in the
 /// environment plays the story of one seed, and `ORACLE_SEEDS=1-600` plays many.
 ///
 /// If Kafka cannot be downloaded, the test is skipped; with `REQUIRE_KAFKA_CLIENTS=true` it fails.
@@ -98,7 +98,10 @@ final class KafkaOracleTest {
     }
 
     private static List<Finding> playAll(RealKafka kafka, int nodePort) throws IOException {
-        Differences differences = Differences.read(Path.of("../../docs/kafka.md"));
+        Differences differences =
+                Differences.read(
+                        Path.of("../../docs/kafka.md"),
+                        Path.of("../../docs/development/kafka-differences.md"));
         List<Long> bounds = Stream.of(SEEDS.split("-")).map(Long::valueOf).toList();
         return LongStream.rangeClosed(bounds.getFirst(), bounds.getLast())
                 .boxed()
