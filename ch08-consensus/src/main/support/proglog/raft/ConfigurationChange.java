@@ -1,5 +1,8 @@
 package proglog.raft;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /// Gives one server a vote, or takes it away (thesis, chapter 4). Lives for one term of a leader.
 /// Not thread-safe.
 ///
@@ -9,6 +12,7 @@ final class ConfigurationChange {
 
     private final ServerState state;
     private final Leader leader;
+    private final Map<String, Long> addedAfter = new HashMap<>(); // which call, by server
     private String learner = ServerState.NOBODY; // gets a vote when it has caught up
     private String removed = ServerState.NOBODY; // gets entries until its removal is committed
     private long roundEnd; // the last index when the learner's current round began
@@ -26,9 +30,18 @@ final class ConfigurationChange {
             return false;
         }
         leader.addFollower(server);
+        addedAfter.put(server, leader.calls().last());
         learner = server;
         beginRound();
         return true;
+    }
+
+    /// Whether `message` answers a call from before its sender was added. The sender may have lost
+    /// its disk since, and a leader that believed the reply would never send it those entries.
+    boolean isOfEarlierStay(Message message) {
+        return message instanceof AppendEntries.Reply reply
+                && reply.term() == state.currentTerm()
+                && reply.call() <= addedAfter.getOrDefault(reply.from(), -1L);
     }
 
     /// Takes the vote of `server`, or gives up adding it. Returns whether that is possible now.

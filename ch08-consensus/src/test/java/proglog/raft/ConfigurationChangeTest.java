@@ -83,6 +83,24 @@ final class ConfigurationChangeTest {
     }
 
     @Test
+    void aVoterReturnsWithAnEmptyDiskDespiteLateRepliesOfItsEarlierStay() {
+        Raft leader = servers.elect("a");
+        leader.propose(command("x"));
+        servers.settle();
+        leader.removeVoter("c");
+        servers.settle();
+        servers.start("c", VoterSet.NONE);
+
+        leader.addVoter("c");
+        servers.deliveredFrom("c").forEach(leader::receive);
+
+        assertThat(leader.matchIndexes()).containsEntry("c", 0L);
+        servers.pass(1_000);
+        assertThat(servers.applied("c")).containsExactly("x");
+        assertThat(leader.log().voters().servers()).contains("c");
+    }
+
+    @Test
     void theLastVoterKeepsItsVote() {
         ConnectedServers alone = new ConnectedServers("a");
 

@@ -16,6 +16,7 @@ final class ConnectedServers {
     private final Map<String, List<String>> applied = new LinkedHashMap<>();
     private final List<ReadIndex.Reply> reads = new ArrayList<>();
     private final Set<String> cutOff = new HashSet<>();
+    private final List<Message> delivered = new ArrayList<>();
     private long nowMillis;
 
     /// A cluster of `voters`.
@@ -46,6 +47,10 @@ final class ConnectedServers {
 
     List<ReadIndex.Reply> reads() {
         return reads;
+    }
+
+    List<Message> deliveredFrom(String name) {
+        return delivered.stream().filter(message -> message.from().equals(name)).toList();
     }
 
     void cutOff(String name) {
@@ -100,6 +105,7 @@ final class ConnectedServers {
 
     private void deliver(String from, OutgoingMessage message) {
         if (!cutOff.contains(from) && !cutOff.contains(message.to())) {
+            delivered.add(message.message());
             get(message.to()).receive(message.message());
         }
     }
