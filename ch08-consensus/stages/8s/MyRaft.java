@@ -37,7 +37,6 @@ public final class MyRaft implements RaftServer {
     private final RaftLog log;
     private long term;
     private String votedFor = NO_VOTE;
-    private long applied; // also the commit index: an entry is applied at once
     private Role role = Role.FOLLOWER;
     private int ticksLeft; // until a leader's next heartbeat, or another server's next election
     private final Set<String> votes = new HashSet<>();
@@ -85,7 +84,6 @@ public final class MyRaft implements RaftServer {
         }
         log.append(term, content);
         sendToAll();
-        commitWhatAMajorityHas();
         return true;
     }
 
@@ -163,7 +161,6 @@ public final class MyRaft implements RaftServer {
         log.merge(request.entries());
         long matchIndex = request.prevLogIndex() + request.entries().size();
         answer(request, true, matchIndex);
-        applyUpTo(Math.min(request.leaderCommit(), matchIndex));
     }
 
     private void answer(AppendEntries request, boolean success, long matchIndex) {
@@ -181,8 +178,7 @@ public final class MyRaft implements RaftServer {
         List<LogEntry> entries = log.after(before, start.maxEntries());
         host.send(
                 follower,
-                new AppendEntries(
-                        term, start.id(), before, log.termAt(before), entries, applied, 0));
+                new AppendEntries(term, start.id(), before, log.termAt(before), entries, 0, 0));
     }
 
     // The first guess is that a follower lacks only the last entry.
@@ -199,28 +195,10 @@ public final class MyRaft implements RaftServer {
         if (reply.success()) {
             progress.matchIndex = Math.max(progress.matchIndex, reply.matchIndex());
             progress.nextIndex = Math.max(tried, progress.matchIndex + 1);
-            commitWhatAMajorityHas();
         }
         // A late or repeated reply moves nothing, and so causes no further request.
         if (progress.nextIndex != tried && progress.nextIndex <= log.lastIndex()) {
             sendEntries(reply.from());
-        }
-    }
-
-    private void commitWhatAMajorityHas() {
-        long[] ascending = voters().stream().mapToLong(this::matchIndex).sorted().toArray();
-        long index = ascending[(ascending.length - 1) / 2];
-        applyUpTo(index);
-    }
-
-    private long matchIndex(String voter) {
-        return voter.equals(start.id()) ? log.lastIndex() : progress(voter).matchIndex;
-    }
-
-    private void applyUpTo(long index) {
-        while (applied < index) {
-            applied++;
-            host.apply(log.get(applied));
         }
     }
 }

@@ -147,7 +147,7 @@ public final class MyRaft implements RaftServer {
     private void lead() {
         role = Role.LEADER;
         followers.clear();
-        propose(new LogEntry.Blank()); // entries of earlier terms are committed with it
+        sendToAll();
     }
 
     private void accept(AppendEntries request) {
@@ -201,9 +201,6 @@ public final class MyRaft implements RaftServer {
             progress.matchIndex = Math.max(progress.matchIndex, reply.matchIndex());
             progress.nextIndex = Math.max(tried, progress.matchIndex + 1);
             commitWhatAMajorityHas();
-        } else {
-            long hint = Math.max(reply.matchIndex(), progress.matchIndex);
-            progress.nextIndex = Math.min(tried, hint + 1);
         }
         // A late or repeated reply moves nothing, and so causes no further request.
         if (progress.nextIndex != tried && progress.nextIndex <= log.lastIndex()) {
@@ -214,9 +211,7 @@ public final class MyRaft implements RaftServer {
     private void commitWhatAMajorityHas() {
         long[] ascending = voters().stream().mapToLong(this::matchIndex).sorted().toArray();
         long index = ascending[(ascending.length - 1) / 2];
-        if (log.termAt(index) == term) {
-            applyUpTo(index);
-        }
+        applyUpTo(index);
     }
 
     private long matchIndex(String voter) {

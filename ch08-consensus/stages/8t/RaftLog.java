@@ -56,9 +56,6 @@ final class RaftLog {
         if (missing.isEmpty()) {
             return;
         }
-        List<LogEntry> conflicting =
-                entries.subList((int) missing.getFirst().index() - 1, entries.size());
-        conflicting.clear();
         entries.addAll(missing);
         host.writeEntries(missing);
     }

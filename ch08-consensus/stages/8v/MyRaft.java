@@ -86,7 +86,6 @@ public final class MyRaft implements RaftServer {
             return false;
         }
         log.append(term, content);
-        followers.keySet().retainAll(voters()); // a removed voter may return with an empty disk
         sendToAll();
         commitWhatAMajorityHas();
         return true;

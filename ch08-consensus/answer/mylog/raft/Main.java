@@ -4,7 +4,7 @@ import java.io.IOException;
 import proglog.course.raft.Replays;
 import proglog.raft.RaftServer;
 
-/// `./learn run 8r [STAGE [RUN [STEP]]]`: your Raft in the simulator. An IDE can debug this class.
+/// `./learn run elections [RUN [STEP]]`: your Raft in the simulator. An IDE can debug this class.
 public final class Main {
 
     public static void main(String[] args) throws IOException {

@@ -20,7 +20,8 @@ import proglog.raft.VoterSet;
 /// sends only on ticks, and does not wait for a reply before it sends more. A follower sends the
 /// leader back by a whole term. The leader commits on the next tick. A follower that has a
 /// snapshot's last entry commits it and drops the snapshot, and it answers a request from before
-/// its commit index with that index.
+/// its commit index with that index. The leader believes every rejection, even against an earlier
+/// acknowledgement, so it needs no `call` for a voter that returns.
 public final class MyRaft implements RaftServer.WithSnapshots {
 
     private sealed interface Role {}
@@ -213,10 +214,8 @@ public final class MyRaft implements RaftServer.WithSnapshots {
             if (reply.success()) {
                 leader.acked().merge(reply.from(), index, Math::max);
             } else if (index < leader.sent().getOrDefault(reply.from(), 0L)) {
-                leader.sent()
-                        .put(
-                                reply.from(),
-                                Math.max(index, leader.acked().getOrDefault(reply.from(), 0L)));
+                leader.sent().put(reply.from(), index);
+                leader.acked().computeIfPresent(reply.from(), (_, acked) -> Math.min(acked, index));
             }
         }
         flush();

@@ -47,7 +47,7 @@ public sealed interface RaftCore permits Raft, RaftDriver {
     /// and the other one votes.
     boolean transferLeadership(String server);
 
-    /// Whether [#compact] may be called. A reader's Raft keeps its whole log before stage 8w.
+    /// Whether [#compact] may be called. A reader's Raft keeps its whole log at first.
     default boolean takesSnapshots() {
         return true;
     }

@@ -72,7 +72,7 @@ public final class RaftDriver implements RaftCore {
                         instanceof RaftServer.WithSnapshots)) {
             throw new IllegalArgumentException(
                     ("the files of %s begin with a snapshot, and this Raft has no snapshots: write"
-                                    + " stage 8w, or use a new directory")
+                                    + " stage snapshots, or use a new directory")
                             .formatted(id));
         }
         this.server = start(factory, stored, random);
@@ -132,7 +132,7 @@ public final class RaftDriver implements RaftCore {
                     chunks.collect(chunk).ifPresent(this::deliver);
             case InstallSnapshot chunk ->
                     throw new IllegalStateException(
-                            "%s sends a snapshot, and the Raft of %s has no snapshots: write stage 8w"
+                            "%s sends a snapshot, and the Raft of %s has no snapshots: write stage send-snapshots"
                                     .formatted(chunk.from(), id));
             case InstallSnapshot.Reply reply -> chunks.proceed(reply);
             case PreVote _, PreVote.Reply _ -> {}
@@ -197,7 +197,8 @@ public final class RaftDriver implements RaftCore {
         if (isTaken != isWritten || (led && !isTaken)) {
             throw new IllegalStateException(
                     ("propose returns %s, and has %s index %s of term %s. A leader writes that"
-                         + " entry and returns true; any other server only returns false")
+                         + " entry and returns true; any other server only returns false. The"
+                         + " lesson rules out that a leader steps down before it sees a later term")
                             .formatted(
                                     isTaken,
                                     isWritten ? "written" : "not written",

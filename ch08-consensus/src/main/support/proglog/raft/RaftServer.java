@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import proglog.Bytes;
 
-/// One server of a Raft that a reader designs from the paper's figure 2. Not thread-safe.
+/// One server of a Raft that a reader designs. Not thread-safe.
 ///
 /// ```text
 ///   tick, receive, propose ──▶ RaftServer ──▶ Host: send, writeTerm, writeEntries, apply
 /// ```
 ///
 /// The server has no thread, clock, file, socket or mutable static field, and calls its [Host] only
-/// from within these methods. The lesson is `ch08-consensus/from-scratch/README.md`.
+/// from within these methods. The lesson is `ch08-consensus/README.md`.
 public interface RaftServer {
 
     /// An election timeout lasts from this many ticks to twice as many.
@@ -30,8 +30,8 @@ public interface RaftServer {
     /// nothing, and returns false.
     boolean propose(LogEntry.Content content);
 
-    /// A server whose log does not grow without end: stage 8w. It also receives [InstallSnapshot],
-    /// always with a whole snapshot, and replies to that with an [AppendEntries.Reply].
+    /// A server whose log does not grow without end. It also receives [InstallSnapshot], always
+    /// with a whole snapshot, and replies to that with an [AppendEntries.Reply].
     interface WithSnapshots extends RaftServer {
 
         /// The state machine had `state` after the entry at `index`, which this server has applied

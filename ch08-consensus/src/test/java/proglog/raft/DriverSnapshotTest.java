@@ -16,7 +16,7 @@ final class DriverSnapshotTest {
     private static final Snapshot UP_TO_2 = new Snapshot(2, 1, VOTERS, Bytes.utf8("state"));
     private static final PersistentState NEW = PersistentState.initial(VOTERS);
 
-    /// A server from before stage 8w.
+    /// A server from before stage snapshots.
     private static class Idle implements RaftServer {
 
         @Override
@@ -58,7 +58,7 @@ final class DriverSnapshotTest {
         var disk = new PersistentState(1, "", UP_TO_2, List.of());
 
         assertThatThrownBy(() -> start((_, _) -> new Idle(), disk))
-                .hasMessageContainingAll("begin with a snapshot", "stage 8w");
+                .hasMessageContainingAll("begin with a snapshot", "stage snapshots");
     }
 
     @Test
@@ -67,7 +67,7 @@ final class DriverSnapshotTest {
 
         assertThat(raft.takesSnapshots()).isFalse();
         assertThatThrownBy(() -> raft.receive(new InstallSnapshot(1, "b", UP_TO_2, 0)))
-                .hasMessageContainingAll("b sends a snapshot", "stage 8w");
+                .hasMessageContainingAll("b sends a snapshot", "stage send-snapshots");
     }
 
     @Test

@@ -26,6 +26,9 @@ final class CatchUpRule {
         move.received(AppendEntries.Reply.class)
                 .filter(reply -> reply.success() && reply.term() == move.term)
                 .ifPresent(reply -> note(reply, move, now));
+        if (move.raft.role() == RaftRole.LEADER) {
+            requireNoneWaits(move, now - 1); // one step may hold all ticks up to a heartbeat
+        }
         for (OutgoingMessage sent : move.sent) {
             if (sent.message() instanceof AppendEntries request) {
                 latest.put(sent.to(), request);
@@ -36,6 +39,10 @@ final class CatchUpRule {
         }
         latest.keySet().retainAll(move.raft.log().voters().servers());
         waitingSinceTicks.keySet().retainAll(latest.keySet());
+        requireNoneWaits(move, now);
+    }
+
+    private void requireNoneWaits(Move move, long now) {
         waitingSinceTicks.forEach((follower, since) ->
                 move.require(
                         now - since < MOST_TICKS,

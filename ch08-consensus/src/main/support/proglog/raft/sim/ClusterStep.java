@@ -32,6 +32,9 @@ sealed interface ClusterStep {
     /// The server comes back with what is on its disk.
     record Restart(String server) implements ClusterStep {}
 
+    /// A server that was removed from the voters starts again with an empty disk.
+    record ReplaceDisk(String server) implements ClusterStep {}
+
     /// A client asks the server to append the next value.
     record Append(String server) implements ClusterStep {}
 

@@ -11,12 +11,12 @@ import proglog.raft.RequestVote;
 /// The rules of a [Referee] for giving, asking for and counting votes. Not thread-safe.
 final class ElectionRules {
 
-    private final Scope scope;
+    private final Milestone scope;
     private final Set<String> votes = new HashSet<>(); // that have arrived for the current term
     private boolean hasWon;
     private boolean hasLost; // it has heard another leader of the current term
 
-    ElectionRules(Scope scope) {
+    ElectionRules(Milestone scope) {
         this.scope = scope;
     }
 
@@ -42,7 +42,8 @@ final class ElectionRules {
                     log.lastTerm());
             move.require(
                     move.raft.votedFor().equals(move.raft.id()),
-                    "asks for votes, and has not written its own vote.");
+                    "asks for votes, and has not written its own vote. %s",
+                    Referee.NO_PRE_VOTE);
         }
         count(move);
     }
@@ -73,7 +74,7 @@ final class ElectionRules {
                 move.votedFor);
         // While the first leader stays, only its own late request can name an older log.
         move.require(
-                isUpToDate || !scope.includes(Scope.NEW_LEADERS),
+                isUpToDate || !scope.includes(Milestone.NEW_LEADERS),
                 "votes for a log that is less up-to-date, and may lack committed entries. It ends"
                         + " at index %s with term %s, its own at index %s with term %s.",
                 request.lastLogIndex(),

@@ -67,7 +67,7 @@ record Excerpt(Story story) {
         if (step == story.frames().size() - 1 || step == story.marked()) {
             return Weight.FAULT;
         }
-        if (isTurn(before, after)) {
+        if (isTurn(before, after) || frame.isOfAnEarlierStay()) {
             return Weight.TURN;
         }
         boolean hasVoted =

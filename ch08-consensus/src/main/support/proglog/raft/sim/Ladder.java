@@ -140,7 +140,9 @@ final class Ladder {
                             .formatted(story.marked() + 1, breach));
         }
         story.violation()
-                .filter(violation -> violation.property() != RaftProperty.FIGURE_2)
+                .filter(violation ->
+                        violation.property() != RaftProperty.FIGURE_2
+                                || story.marked() == story.frames().size())
                 .ifPresent(violation ->
                         drawing.append(
                                 "\n%s is broken: %s\n  The property: %s.\n"
@@ -162,7 +164,28 @@ final class Ladder {
                             .append(String.join("\n    ", wrap(wait, WIDTH - 4)))
                             .append('\n'));
         }
+        drawVoters();
         drawing.append(new LogTable(story.end().stream().filter(this::takesPart).toList()).draw());
+    }
+
+    // Only where the columns do not show them: some server is no voter at some time.
+    private void drawVoters() {
+        boolean areAllVoters =
+                story.frames().stream()
+                        .flatMap(frame -> frame.servers().stream())
+                        .allMatch(one -> !one.isUp() || one.voters().equals(servers));
+        if (!areAllVoters) {
+            List<String> views =
+                    story.end().stream()
+                            .filter(one -> one.isUp() && takesPart(one))
+                            .map(one -> one.name() + " has " + one.voters())
+                            .toList();
+            drawing.append(
+                    "\nThe voters were %s at first. In the end, %s.\n"
+                            .formatted(
+                                    servers.subList(0, story.setup().voters()),
+                                    String.join("; ", views)));
+        }
     }
 
     private boolean hasLargeNumbers() {

@@ -29,6 +29,7 @@ final class Narrator {
                     case ClusterStep.Sync _ -> name + " has stored on disk what it had to.";
                     case ClusterStep.Crash _ -> crash();
                     case ClusterStep.Restart _ -> name + " starts again, with what is on its disk.";
+                    case ClusterStep.ReplaceDisk _ -> name + " starts again with an empty disk.";
                     case ClusterStep.Append _ -> append();
                     case ClusterStep.Read _ -> "A client asks " + name + " for the log's length.";
                     case ClusterStep.TakeSnapshot _ -> snapshot();
@@ -100,6 +101,9 @@ final class Narrator {
     }
 
     private void addChanges(List<String> sentences) {
+        if (before.isUp() && !after.voters().isEmpty() && !after.voters().equals(before.voters())) {
+            sentences.add("Its voters are now %s.".formatted(after.voters()));
+        }
         boolean isFair = move.breach().isEmpty();
         if (after.leads() && (!before.leads() || after.term() > before.term())) {
             sentences.add(

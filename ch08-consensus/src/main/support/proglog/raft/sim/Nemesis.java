@@ -103,12 +103,12 @@ final class Nemesis {
 
     /// A client's request, most often to a server that leads or believes so.
     void request() {
-        Scope scope = setup.subject().scope();
-        if (scope == Scope.ELECTIONS) {
+        Milestone scope = setup.subject().scope();
+        if (scope == Milestone.ELECTIONS) {
             return;
         }
         String server = anyLeader().orElse(anyServer());
-        switch (scope.includes(Scope.VOTERS) ? random.nextInt(6) : -1) {
+        switch (scope.includes(Milestone.MEMBERSHIP) ? random.nextInt(6) : -1) {
             case 0, 1 -> scheduler.perform(new ClusterStep.Read(server));
             case 2 -> scheduler.perform(new ClusterStep.Read(anyServer()));
             default -> scheduler.perform(new ClusterStep.Append(server));

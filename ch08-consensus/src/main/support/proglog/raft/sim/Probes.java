@@ -33,10 +33,15 @@ final class Probes {
         switch (subject.scope()) {
             case ELECTIONS -> all.elections();
             case REPLICATION -> all.replication();
+            case COMMIT -> all.commit();
             case NEW_LEADERS -> all.newLeaders();
+            case LOG_REPAIR -> all.logRepair();
+            case OLD_ENTRIES -> all.oldEntries();
             case CRASHES -> all.crashes();
-            case VOTERS -> all.voters();
-            case SNAPSHOTS -> SnapshotProbes.addTo(all);
+            case MEMBERSHIP -> all.voters();
+            case RETURNING_VOTER -> {} // only a real follower knows what its leader expects
+            case SNAPSHOTS -> SnapshotProbes.addTaking(all);
+            case SEND_SNAPSHOTS -> SnapshotProbes.addSending(all);
         }
         return all.probes;
     }
@@ -57,6 +62,10 @@ final class Probes {
                 .gets(new AppendEntries.Reply(5, "c", false, 0, 0))
                 .wake();
         probe("far-terms").asks("b", 1).asks("c", FAR).asks("b", 1).entries("b", 1, 0, 0, 0);
+        Probe lonely = probe("lonely-leader").wake().yes("b", 1);
+        for (int i = 0; i < 20; i++) {
+            lonely.ticks();
+        }
         Probe refusals = probe("refused-votes").asks("b", 2);
         Probe oldLeader = probe("old-leader").asks("b", 2);
         Probe patience = probe("patience");
@@ -70,6 +79,15 @@ final class Probes {
     private void replication() {
         probe("late-entries").entries("b", 1, 0, 0, 0, 1, 1, 1).entries("b", 1, 0, 0, 0, 1);
         probe("gap").entries("b", 1, 0, 0, 0, 1).entries("b", 1, 2, 1, 3, 1);
+        probe("no-leader").append().wake().append().entries("b", 1, 0, 0, 0).append();
+    }
+
+    private void commit() {
+        probe("commit-ahead").entries("b", 1, 0, 0, 3, 1).entries("b", 1, 2, 1, 3, 1);
+        probe("late-commit")
+                .entries("b", 1, 0, 0, 2, 1, 1)
+                .entries("b", 1, 2, 1, 1)
+                .entries("b", 1, 2, 1, 2);
         probe("repeated-answer", 5, 5)
                 .wake()
                 .yes("b", 1)
@@ -80,35 +98,47 @@ final class Probes {
     }
 
     private void newLeaders() {
+        probe("up-to-date")
+                .entries("b", 2, 0, 0, 0, 1, 2)
+                .gets(new RequestVote(3, "c", 5, 1))
+                .gets(new RequestVote(4, "c", 1, 2))
+                .gets(new RequestVote(5, "c", 1, 3))
+                .gets(new RequestVote(6, "c", 2, 2))
+                .gets(new RequestVote(7, "c", 3, 2));
+        probe("far-logs")
+                .entries("b", FAR, 0, 0, 0, FAR)
+                .gets(new RequestVote(FAR + 1, "c", 5, 1))
+                .entries("c", FAR + 1, 1, 1, 0);
+        Probe hopeless = probe("hopeless-candidate").entries("b", 1, 0, 0, 0, 1);
+        for (int term = 10; term <= 40; term += 10) {
+            hopeless.ticks().asks("c", term);
+        }
+    }
+
+    private void logRepair() {
         probe("conflict")
                 .entries("b", 1, 0, 0, 0, 1, 1, 1)
                 .entries("c", 2, 2, 2, 0, 2)
                 .entries("c", 2, 1, 1, 0, 2)
                 .entries("b", 1, 1, 1, 3, 1, 1);
         probe("leftovers").entries("b", 1, 0, 0, 0, 1, 1, 1).entries("c", 2, 1, 1, 3);
-        probe("up-to-date")
-                .entries("b", 2, 0, 0, 0, 1, 2)
-                .gets(new RequestVote(3, "c", 5, 1))
-                .gets(new RequestVote(4, "c", 1, 2))
-                .gets(new RequestVote(5, "c", 1, 3));
-        probe("far-logs")
-                .entries("b", FAR, 0, 0, 0, FAR)
-                .gets(new RequestVote(FAR + 1, "c", 5, 1))
-                .entries("c", FAR + 1, 1, 1, 0);
-        probe("figure-8").entries("b", 1, 0, 0, 0, 1).wake().yes("c", 2).has("c", 2, 1);
         // What b acknowledged in term 1 has been replaced when a leads again.
         for (String name : List.of("late-answer", "old-match-index")) {
-            Probe probe = probe(name, 5, 5).wake().yes("b", 1).yes("c", 1).append();
+            Probe probe = probe(name, 5, 5).wake().yes("b", 1).yes("c", 1).append().append();
             if (name.equals("old-match-index")) {
                 probe.has("b", 1, 2);
             }
-            probe.entries("c", 2, 0, 0, 0, 2).wake().yes("d", 3).yes("e", 3).has("d", 3, 2);
-            probe.has("b", 1, 2);
+            probe.entries("c", 2, 0, 0, 0, 2).wake().yes("d", 3).yes("e", 3).append();
+            probe.has("d", 3, 2).has("b", 1, 2);
         }
-        Probe hopeless = probe("hopeless-candidate").entries("b", 1, 0, 0, 0, 1);
-        for (int term = 10; term <= 40; term += 10) {
-            hopeless.ticks().asks("c", term);
+        Probe patience = probe("rejected-heartbeats");
+        for (int i = 0; i < 4; i++) {
+            patience.ticks().entries("b", 2, 5, 1, 5);
         }
+    }
+
+    private void oldEntries() {
+        probe("figure-8").entries("b", 1, 0, 0, 0, 1).wake().yes("c", 2).has("c", 2, 1);
     }
 
     private void crashes() {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import proglog.raft.OutgoingMessage;
+import proglog.raft.RaftCore;
 import proglog.raft.RaftRole;
 
 /// A [Script] in which all servers are real, and their messages meet the same misfortune each time.
@@ -21,6 +22,7 @@ final class Race {
     private static final int LONGER_LOG = 1100;
     private static final int MOST_ROUNDS = 6;
     private static final int MOST_MESSAGES = 24; // of a round; the others are lost
+    private static final int TOLD = 70; // steps, so that a play is told to its end
     private static final int TIES = 15;
     private static final int SEEDS_FOR_A_TIE = 300;
 
@@ -54,20 +56,23 @@ final class Race {
     /// The races of the subject's scope, by name.
     static Map<String, Script> of(Subject subject) {
         Map<String, Script> all = new LinkedHashMap<>();
-        Scope scope = subject.scope();
-        if (scope == Scope.ELECTIONS) {
+        Milestone scope = subject.scope();
+        if (scope != scope.ofRandomRuns() && scope != Milestone.LOG_REPAIR) {
+            return all; // the races have nothing new for this milestone
+        }
+        if (scope == Milestone.ELECTIONS) {
             all.put("split-votes", new SplitVotes(subject));
         }
         all.put("overtaking", plot(subject, 3, ONE_ENTRY, Misfortune.OVERTAKING));
         all.put("duplicates", plot(subject, 5, TWO_ENTRIES, Misfortune.DUPLICATES));
         all.put("late-copies", plot(subject, 4, TWO_ENTRIES, Misfortune.LATE_COPIES));
-        if (scope.includes(Scope.CRASHES)) {
+        if (scope.includes(Milestone.CRASHES)) {
             all.put("crashes", plot(subject, 3, TWO_ENTRIES, Misfortune.CRASHES));
         }
-        if (scope.includes(Scope.REPLICATION)) {
+        if (scope.includes(Milestone.REPLICATION) && scope != Milestone.LOG_REPAIR) {
             all.put("long-log", growth(subject, LONG_LOG));
         }
-        if (scope == Scope.REPLICATION && subject.origin().equals(Origin.ZERO)) {
+        if (scope == Milestone.COMMIT && subject.origin().equals(Origin.ZERO)) {
             all.put("longer-log", growth(subject, LONGER_LOG)); // only once, since it takes time
         }
         return all;
@@ -75,6 +80,13 @@ final class Race {
 
     private static Script plot(Subject subject, int voters, int bytes, Misfortune misfortune) {
         return new Plot(setup(subject, 0, voters, bytes), misfortune, Race::changeLeaders);
+    }
+
+    /// A script without a misfortune, with one entry in a message. Its story keeps every step.
+    static Script calm(Subject subject, int servers, int voters, Consumer<Race> steps) {
+        var setup =
+                new Setup(subject, 0, NAMES.subList(0, servers), voters, false, ONE_ENTRY, true);
+        return new Plot(setup, Misfortune.NONE, steps);
     }
 
     private static Script growth(Subject subject, int values) {
@@ -101,7 +113,7 @@ final class Race {
         public Story story() {
             Race race = new Race(setup, misfortune);
             var _ = race.run(steps);
-            return Story.beginningOf(setup, race.happened);
+            return Story.beginningOf(setup, race.happened, TOLD);
         }
     }
 
@@ -124,7 +136,7 @@ final class Race {
         settle("a");
         cutOff = "";
         settle("a");
-        if (setup.subject().scope() != Scope.REPLICATION) {
+        if (!setup.subject().scope().keepsTheFirstLeader()) {
             append("a", 1);
             deliverRound();
             cutOff = "a";
@@ -147,14 +159,14 @@ final class Race {
         append("a", values);
     }
 
-    private void append(String server, int values) {
-        for (int i = 0; i < values && setup.subject().scope() != Scope.ELECTIONS; i++) {
+    void append(String server, int values) {
+        for (int i = 0; i < values && setup.subject().scope() != Milestone.ELECTIONS; i++) {
             perform(new ClusterStep.Append(server));
         }
     }
 
     /// Lets the timer of `server` run out, and delivers all that follows from it.
-    private void settle(String server) {
+    void settle(String server) {
         perform(new ClusterStep.Wake(server));
         for (int round = 0; round < MOST_ROUNDS; round++) {
             deliverRound();
@@ -165,7 +177,23 @@ final class Race {
         }
     }
 
-    private void deliverRound() {
+    /// Loses the messages from and to `server` from now on, and those of no other.
+    void cutOff(String server) {
+        cutOff = server;
+    }
+
+    RaftCore raft(String server) {
+        return cluster.server(server).raft();
+    }
+
+    /// The last message that has come from `server`.
+    Optional<OutgoingMessage> lastFrom(String server) {
+        return arrived.reversed().stream()
+                .filter(one -> one.message().from().equals(server))
+                .findFirst();
+    }
+
+    void deliverRound() {
         List<OutgoingMessage> round = underWay.stream().limit(MOST_MESSAGES).toList();
         underWay.clear();
         arrived.addAll(round);
@@ -180,20 +208,20 @@ final class Race {
         }
     }
 
-    private void deliver(OutgoingMessage sent) {
+    void deliver(OutgoingMessage sent) {
         if (!cutOff.equals(sent.to()) && !cutOff.equals(sent.message().from())) {
             perform(new ClusterStep.Deliver(sent.to(), sent.message()));
         }
     }
 
-    private void perform(ClusterStep step) {
+    void perform(ClusterStep step) {
         cluster.perform(new TimedStep(0, step), happened).stream()
                 .filter(message -> cluster.has(message.to()))
                 .forEach(underWay::add);
     }
 
     private boolean is(String server, RaftRole role) {
-        return cluster.server(server).raft().role() == role;
+        return raft(server).role() == role;
     }
 
     /// Two voters whose first timeouts are equal, and whose ticks come at the same moments. Only

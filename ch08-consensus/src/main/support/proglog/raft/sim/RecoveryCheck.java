@@ -42,7 +42,7 @@ final class RecoveryCheck {
 
     private void run(Setup setup) {
         setup.servers().forEach(server -> scheduler.perform(new ClusterStep.Restart(server)));
-        Scope scope = setup.subject().scope();
+        Milestone scope = setup.subject().scope();
         // A reader's Raft may go back entry by entry, so its followers may take longer.
         long timeouts =
                 cluster.server(setup.servers().getFirst()).countsTicks()
@@ -57,13 +57,13 @@ final class RecoveryCheck {
                         "Now all servers run and all messages arrive, but after %s election timeouts there is still no leader that %s."
                                 .formatted(
                                         timeouts,
-                                        scope == Scope.ELECTIONS
+                                        scope == Milestone.ELECTIONS
                                                 ? "all servers follow"
                                                 : "gets a new value to all voters"));
             }
             scheduler.pass(Setup.ELECTION_TIMEOUT_MILLIS / 10);
         }
-        if (scope.includes(Scope.VOTERS)) {
+        if (scope.includes(Milestone.MEMBERSHIP)) {
             setup.servers().forEach(server -> scheduler.perform(new ClusterStep.Read(server)));
         }
         scheduler.pass(Setup.ELECTION_TIMEOUT_MILLIS);
@@ -77,13 +77,16 @@ final class RecoveryCheck {
                 .orElse(0);
     }
 
-    private boolean isRecovered(Scope scope) {
+    private boolean isRecovered(Milestone scope) {
         Optional<RaftCore> leader =
                 cluster.servers().stream()
                         .map(SimulatedServer::raft)
                         .filter(raft -> raft.role() == RaftRole.LEADER)
                         .max(Comparator.comparingLong(RaftCore::currentTerm));
-        return leader.filter(scope == Scope.ELECTIONS ? this::isFollowed : this::hasReachedAll)
+        return leader.filter(
+                        scope == Milestone.ELECTIONS
+                                ? this::isFollowed
+                                : one -> hasReachedAll(one, scope))
                 .isPresent();
     }
 
@@ -92,7 +95,7 @@ final class RecoveryCheck {
                 .allMatch(one -> one.raft().leaderId().equals(leader.id()));
     }
 
-    private boolean hasReachedAll(RaftCore leader) {
+    private boolean hasReachedAll(RaftCore leader, Milestone scope) {
         if (leader.currentTerm() != askedTerm) {
             long before = leader.log().lastIndex();
             scheduler.perform(new ClusterStep.Append(leader.id()));
@@ -101,6 +104,11 @@ final class RecoveryCheck {
             return false;
         }
         return leader.log().voters().servers().stream()
-                .allMatch(voter -> cluster.server(voter).lastApplied() >= askedIndex);
+                .map(cluster::server)
+                .mapToLong(voter ->
+                        scope.includes(Milestone.COMMIT)
+                                ? voter.lastApplied()
+                                : voter.disk().lastIndex())
+                .allMatch(index -> index >= askedIndex);
     }
 }

@@ -7,6 +7,7 @@ import proglog.raft.InstallSnapshot;
 import proglog.raft.Message;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.Output;
+import proglog.raft.PreVote;
 import proglog.raft.RequestVote;
 
 /// Holds one server to the rules of figure 2, from its start to its crash. It judges by what goes
@@ -16,7 +17,11 @@ import proglog.raft.RequestVote;
 /// mistake itself. This class has the rules about terms and the disk.
 final class Referee {
 
-    private final Scope scope;
+    static final String NO_PRE_VOTE =
+            "The lesson rules out pre-vote: a candidate writes its new term and its vote, and then"
+                + " asks.";
+
+    private final Milestone scope;
     private final SimulatedDisk disk;
     private final ElectionRules elections;
     private final ReplicationRules replication;
@@ -24,7 +29,7 @@ final class Referee {
     private final TimerRules timers = new TimerRules();
     private final List<OutgoingMessage> released = new ArrayList<>(); // were sent in earlier steps
 
-    Referee(Scope scope, SimulatedDisk disk) {
+    Referee(Milestone scope, SimulatedDisk disk) {
         this.scope = scope;
         this.disk = disk;
         this.elections = new ElectionRules(scope);
@@ -37,7 +42,7 @@ final class Referee {
             if (!released.remove(message)) {
                 move.sent.add(message);
             }
-            if (scope.includes(Scope.CRASHES)) {
+            if (scope.includes(Milestone.CRASHES)) {
                 checkPromise(message, move);
             }
         }
@@ -114,6 +119,14 @@ final class Referee {
                 move.votedFor,
                 term);
         for (OutgoingMessage sent : move.sent) {
+            boolean asksAhead =
+                    sent.message() instanceof PreVote
+                            || (sent.message() instanceof RequestVote request
+                                    && request.term() > term);
+            move.require(
+                    !asksAhead || move.activity().isEmpty(),
+                    "asks for votes in a term that it has not written. %s",
+                    NO_PRE_VOTE);
             move.require(
                     sent.message().term() == term,
                     "sends a message of term %s, and the last term that it has written is %s.",
@@ -133,7 +146,8 @@ final class Referee {
             move.require(
                     move.raft.currentTerm() >= message.term(),
                     "sees the later term %s, and does not enter and write it. Every request and"
-                            + " every reply can bring a later term.",
+                        + " every reply can bring a later term. The lesson rules out staying loyal"
+                        + " to a leader instead.",
                     message.term());
         }
         if (isRequest) {

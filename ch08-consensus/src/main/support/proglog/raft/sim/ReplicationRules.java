@@ -13,11 +13,11 @@ import proglog.raft.RaftRole;
 /// The rules of a [Referee] for sending, accepting and committing entries. Not thread-safe.
 final class ReplicationRules {
 
-    private final Scope scope;
+    private final Milestone scope;
     private final Map<String, Long> acknowledged = new HashMap<>(); // in the current term
     private long committed; // the highest index that the server has reason to take for committed
 
-    ReplicationRules(Scope scope) {
+    ReplicationRules(Milestone scope) {
         this.scope = scope;
     }
 
@@ -38,12 +38,13 @@ final class ReplicationRules {
         committed = Math.max(committed, log.snapshot().lastIncludedIndex());
         long onMajority =
                 hasWon ? Math.max(onMajority(move.voters, move), onMajority(voters(log), move)) : 0;
-        if (onMajority > committed && log.termAt(onMajority) == term) {
+        if (onMajority > committed
+                && (log.termAt(onMajority) == term || !scope.includes(Milestone.OLD_ENTRIES))) {
             committed = onMajority;
         }
         checkCommit(move, hasWon, onMajority);
         move.sent(AppendEntries.class).forEach(request -> checkSending(request, move));
-        if (scope.includes(Scope.NEW_LEADERS) && move.raft.role() == RaftRole.LEADER) {
+        if (scope.includes(Milestone.OLD_ENTRIES) && move.raft.role() == RaftRole.LEADER) {
             move.require(
                     log.lastTerm() == term,
                     "leads term %s without a no-op entry. Entries of earlier terms would stay"

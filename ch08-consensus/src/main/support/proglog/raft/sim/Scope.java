@@ -1,8 +1,5 @@
 package proglog.raft.sim;
 
-import java.util.List;
-import java.util.stream.Stream;
-
 /// How much of Raft a run needs. Each scope includes those before it.
 public enum Scope {
     /// Elections on a bad network. No client appends, and no server crashes.
@@ -18,24 +15,14 @@ public enum Scope {
     /// Servers take snapshots.
     SNAPSHOTS;
 
-    boolean includes(Scope other) {
-        return compareTo(other) >= 0;
-    }
-
-    /// What may strike in a run, but for changes of the voters.
-    List<Trouble> troubles() {
-        return Stream.of(Trouble.values()).filter(this::has).toList();
-    }
-
-    private boolean has(Trouble trouble) {
-        return switch (trouble) {
-            case CUT_OFF, SPLIT, CONNECT -> true;
-            case WAKE, CUT_OFF_AND_WAKE, CUT_OFF_AND_SLOW_DOWN, CUT_OFF_AND_PAUSE ->
-                    this != REPLICATION;
-            case CRASH -> includes(CRASHES);
-            case TRANSFER -> includes(VOTERS);
-            case SNAPSHOT -> includes(SNAPSHOTS);
-            case CHANGE_VOTERS -> false;
+    Milestone milestone() {
+        return switch (this) {
+            case ELECTIONS -> Milestone.ELECTIONS;
+            case REPLICATION -> Milestone.COMMIT;
+            case NEW_LEADERS -> Milestone.OLD_ENTRIES;
+            case CRASHES -> Milestone.CRASHES;
+            case VOTERS -> Milestone.MEMBERSHIP;
+            case SNAPSHOTS -> Milestone.SEND_SNAPSHOTS;
         };
     }
 }

@@ -31,18 +31,18 @@ record Setup(
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
     static Setup random(Subject subject, long seed, RandomGenerator random) {
-        Scope scope = subject.scope();
+        Milestone scope = subject.scope();
         boolean isResized =
-                scope == Scope.VOTERS
+                scope == Milestone.MEMBERSHIP
                         ? random.nextInt(3) > 0
-                        : random.nextInt(3) == 0 && scope == Scope.SNAPSHOTS;
+                        : random.nextInt(3) == 0 && scope == Milestone.SEND_SNAPSHOTS;
         int voters =
                 isResized
                         ? 3 + random.nextInt(2)
                         : random.nextInt(4) == 0 ? 1 + random.nextInt(5) : 3;
-        if (scope == Scope.VOTERS && isResized && random.nextInt(3) == 0) {
+        if (scope == Milestone.MEMBERSHIP && isResized && random.nextInt(3) == 0) {
             voters = 1; // as a reader's cluster begins
-        } else if (!scope.includes(Scope.NEW_LEADERS)) {
+        } else if (!scope.includes(Milestone.OLD_ENTRIES)) {
             voters = Math.max(2, voters); // without a no-op entry, an only voter wins unseen
         }
         int servers = isResized ? Math.min(voters + 1 + random.nextInt(2), NAMES.size()) : voters;
@@ -70,7 +70,7 @@ record Setup(
 
     /// Whether the timer of `server` never runs out, so that another server leads permanently.
     boolean isPatient(String server) {
-        return subject.scope() == Scope.REPLICATION && !server.equals(servers.getFirst());
+        return subject.scope().keepsTheFirstLeader() && !server.equals(servers.getFirst());
     }
 
     /// Whether votes are given and taken during the run.
@@ -85,7 +85,7 @@ record Setup(
         simpler.add(new Setup(subject, seed, servers, voters, false, messageBytes, instantDisk));
         simpler.add(new Setup(subject, seed, servers, voters, preVote, MOST_BYTES, instantDisk));
         simpler.add(new Setup(subject, seed, servers, voters, preVote, messageBytes, true));
-        if (servers.size() > (subject.scope().includes(Scope.NEW_LEADERS) ? 1 : 2)) {
+        if (servers.size() > (subject.scope().includes(Milestone.OLD_ENTRIES) ? 1 : 2)) {
             List<String> fewer = servers.subList(0, servers.size() - 1);
             int left = Math.min(voters, fewer.size());
             simpler.add(new Setup(subject, seed, fewer, left, preVote, messageBytes, instantDisk));

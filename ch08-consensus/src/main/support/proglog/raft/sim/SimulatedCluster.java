@@ -113,6 +113,7 @@ final class SimulatedCluster {
             case ClusterStep.Wake _ -> server.wake(timed.millis());
             case ClusterStep.Tick _ -> server.tick(timed.millis());
             case ClusterStep.Restart _ -> server.restart(timed.millis());
+            case ClusterStep.ReplaceDisk _ -> server.replaceDisk(timed.millis());
             default -> server.passTime(timed.millis());
         }
         RaftCore raft = server.raft();
@@ -120,6 +121,7 @@ final class SimulatedCluster {
             case ClusterStep.Wake _,
                     ClusterStep.Tick _,
                     ClusterStep.Restart _,
+                    ClusterStep.ReplaceDisk _,
                     ClusterStep.Crash _ -> {}
             case ClusterStep.Deliver deliver -> raft.receive(MessageBytes.copy(deliver.message()));
             case ClusterStep.Sync _ -> server.sync();

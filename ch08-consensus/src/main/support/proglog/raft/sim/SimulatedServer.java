@@ -7,11 +7,13 @@ import java.util.SplittableRandom;
 import proglog.raft.LogEntry;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.Output;
+import proglog.raft.PersistentState;
 import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
 import proglog.raft.RequestVote;
 import proglog.raft.Snapshot;
+import proglog.raft.VoterSet;
 
 /// One server of a simulated cluster: Raft with a disk, a state machine, a clock and clients. Not
 /// thread-safe.
@@ -24,7 +26,7 @@ final class SimulatedServer {
     private final Setup setup;
     private final AppliedEntries applied;
     private final SafetyProperties properties;
-    private final SimulatedDisk disk;
+    private SimulatedDisk disk;
     private final WaitingClients clients;
     private final boolean isRefereed;
     private Referee referee;
@@ -57,7 +59,7 @@ final class SimulatedServer {
         this.raft = start();
         this.lastApplied = disk.lastIndex();
         this.standing = new Standing(origin.term(), "", RaftRole.FOLLOWER, 0);
-        if (origin.term() > 0 && !setup.subject().scope().includes(Scope.CRASHES)) {
+        if (origin.term() > 0 && !setup.subject().scope().includes(Milestone.CRASHES)) {
             // Such a Raft need not read its disk yet, so a message tells it the term.
             raft.receive(new RequestVote.Reply(origin.term(), name.equals("a") ? "b" : "a", false));
         }
@@ -110,6 +112,12 @@ final class SimulatedServer {
         referee = new Referee(setup.subject().scope(), disk);
         begin(new ClusterStep.Restart(name));
         restore(disk.read().snapshot());
+    }
+
+    void replaceDisk(long millis) {
+        crash(0);
+        disk = new SimulatedDisk(PersistentState.initial(VoterSet.NONE));
+        restart(millis);
     }
 
     private void restore(Snapshot snapshot) {

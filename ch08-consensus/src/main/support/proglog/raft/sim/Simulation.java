@@ -34,7 +34,7 @@ final class Simulation {
         this.scheduler = new Scheduler(cluster, Conditions.random(random), random, 0, steps);
         this.nemesis = new Nemesis(random, setup, cluster, scheduler);
         this.rivalry =
-                seed % CONTESTED == CONTESTED - 1 && subject.scope().includes(Scope.CRASHES)
+                seed % CONTESTED == CONTESTED - 1 && subject.scope().includes(Milestone.CRASHES)
                         ? Optional.of(new Rivalry(random, setup, cluster, scheduler))
                         : Optional.empty();
     }
@@ -94,7 +94,7 @@ final class Simulation {
         int most = setup.subject().isStrict() ? STRICT_STEPS : STEPS;
         boolean awaitsBurst =
                 setup.seed() % BURSTING == BURSTING - 1
-                        && setup.subject().scope().includes(Scope.REPLICATION);
+                        && setup.subject().scope().includes(Milestone.REPLICATION);
         while (steps.size() - quiet < most && quiet < QUIET_PER_STEP * most) {
             int before = steps.size();
             SimulatedServer server = scheduler.next();

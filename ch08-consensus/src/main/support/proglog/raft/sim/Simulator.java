@@ -1,5 +1,6 @@
 package proglog.raft.sim;
 
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,10 @@ public final class Simulator {
 
     /// A simulator whose runs end at the first step that breaks a rule.
     public static Simulator of(RaftServer.Factory factory, Scope scope) {
+        return of(factory, scope.milestone());
+    }
+
+    static Simulator of(RaftServer.Factory factory, Milestone scope) {
         return new Simulator(new Subject(RaftDriver.of(factory), scope, true));
     }
 
@@ -32,14 +37,14 @@ public final class Simulator {
 
     /// The first scripted run that fails.
     public Optional<Run> findInScripts() {
-        return scripts().entrySet().stream()
+        return fromAllOrigins(subject).entrySet().stream()
                 .flatMap(one -> one.getValue().run().map(f -> told(one.getKey(), f)).stream())
                 .findFirst();
     }
 
     /// A short run that fails, among those of the seeds from 0 to below `seeds`.
     public Optional<Run> findInSeeds(int seeds) {
-        return new SeedRange(subject, 0, seeds - 1L)
+        return new SeedRange(random(), 0, seeds - 1L)
                 .findMistake()
                 .map(failure -> told(String.valueOf(failure.setup().seed()), failure));
     }
@@ -48,11 +53,11 @@ public final class Simulator {
     public Run run(String name) {
         if (name.matches("\\d{1,18}")) {
             long seed = Long.parseLong(name);
-            return Simulation.run(subject, seed)
+            return Simulation.run(random(), seed)
                     .map(failure -> told(name, Shrinker.shrink(failure)))
-                    .orElseGet(() -> new Run(name, Simulation.tell(subject, seed, Story.TOLD)));
+                    .orElseGet(() -> new Run(name, Simulation.tell(random(), seed, Story.TOLD)));
         }
-        Script script = scripts().get(name);
+        Script script = scriptsSoFar().get(name);
         if (script == null) {
             throw new IllegalArgumentException(
                     "there is no run '%s': give a seed, or one of %s"
@@ -61,10 +66,23 @@ public final class Simulator {
         return script.run().map(f -> told(name, f)).orElseGet(() -> new Run(name, script.story()));
     }
 
-    // Each script from each origin, the small numbers first: `late-vote`, `late-vote@1000`.
-    private Map<String, Script> scripts() {
+    private Subject random() {
+        return subject.at(subject.scope().ofRandomRuns());
+    }
+
+    // Of two scripts with one name, that of the later milestone counts.
+    private Map<String, Script> scriptsSoFar() {
         Map<String, Script> all = new LinkedHashMap<>();
-        for (Origin origin : Origin.all(subject.scope().includes(Scope.SNAPSHOTS))) {
+        for (Milestone earlier : EnumSet.range(Milestone.ELECTIONS, subject.scope())) {
+            all.putAll(fromAllOrigins(subject.at(earlier)));
+        }
+        return all;
+    }
+
+    // Each script from each origin, the small numbers first: `late-vote`, `late-vote@1000`.
+    private static Map<String, Script> fromAllOrigins(Subject subject) {
+        Map<String, Script> all = new LinkedHashMap<>();
+        for (Origin origin : Origin.all(subject.scope().includes(Milestone.SNAPSHOTS))) {
             String suffix = origin.equals(Origin.ZERO) ? "" : "@" + origin.term();
             scripts(subject.from(origin)).forEach((name, one) -> all.put(name + suffix, one));
         }
@@ -73,6 +91,7 @@ public final class Simulator {
 
     private static Map<String, Script> scripts(Subject subject) {
         Map<String, Script> all = new LinkedHashMap<>(Probes.of(subject));
+        all.putAll(Plays.of(subject));
         all.putAll(Race.of(subject));
         return all;
     }

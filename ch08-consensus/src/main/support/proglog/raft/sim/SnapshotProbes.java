@@ -26,11 +26,17 @@ final class SnapshotProbes {
         this.probes = probes;
     }
 
-    static void addTo(Probes probes) {
+    static void addTaking(Probes probes) {
         SnapshotProbes all = new SnapshotProbes(probes);
         all.taken();
+        all.ownVoters();
+    }
+
+    static void addSending(Probes probes) {
+        SnapshotProbes all = new SnapshotProbes(probes);
+        all.sent();
         all.received();
-        all.voters();
+        all.receivedVoters();
     }
 
     private void taken() {
@@ -53,6 +59,9 @@ final class SnapshotProbes {
                 .then(COMPACT)
                 .entries("b", 1, 1, 1, 3, 1, 1, 1)
                 .entries("b", 1, 0, 0, 0, 1);
+    }
+
+    private void sent() {
         Probe lagging =
                 probe("lagging-follower")
                         .wake()
@@ -96,12 +105,7 @@ final class SnapshotProbes {
         committed("candidate-and-snapshot", BLANK).wake().gets(snapshot(1, THREE)).yes("c", 1);
     }
 
-    private void voters() {
-        amongFive("voters-in-a-snapshot")
-                .then(new ClusterStep.Deliver("c", log(1, 2, FIVE, BLANK)))
-                .gets(snapshot(2, FIVE))
-                .wake()
-                .yes("b", 2);
+    private void ownVoters() {
         amongFive("voters-in-its-own-snapshot")
                 .gets(log(1, 2, FIVE, BLANK))
                 .then(COMPACT)
@@ -118,6 +122,14 @@ final class SnapshotProbes {
                 .entries("c", 2, 1, 1, 1, 2)
                 .wake()
                 .yes("b", 3);
+    }
+
+    private void receivedVoters() {
+        amongFive("voters-in-a-snapshot")
+                .then(new ClusterStep.Deliver("c", log(1, 2, FIVE, BLANK)))
+                .gets(snapshot(2, FIVE))
+                .wake()
+                .yes("b", 2);
         // The snapshot ends in the middle of a's log, with another term, so the five voters go.
         amongFive("snapshot-over-a-conflict")
                 .gets(log(1, 0, BLANK, BLANK, FIVE))

@@ -1,8 +1,12 @@
 package proglog.raft.sim;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import proglog.raft.Message;
 
 /// A run, told step by step. Immutable.
 ///
@@ -66,7 +70,7 @@ record Story(
     /// Which server waits for what, if the run ends without progress.
     List<String> waits() {
         return violation.filter(one -> one.property() == RaftProperty.RECOVERY).isPresent()
-                ? Waits.of(end, steps)
+                ? Waits.of(end, steps, setup.subject().scope())
                 : List.of();
     }
 
@@ -89,10 +93,28 @@ record Story(
                 setup,
                 beginning,
                 List.copyOf(steps),
-                List.copyOf(frames),
+                withEarlierStays(frames),
                 faultless,
                 violation,
                 views(cluster));
+    }
+
+    // By identity, since the server may send an equal message from its new disk.
+    private static List<StoryFrame> withEarlierStays(List<StoryFrame> frames) {
+        IdentityHashMap<Message, Integer> firstArrivals = new IdentityHashMap<>();
+        Map<String, Integer> newDisks = new HashMap<>();
+        List<StoryFrame> told = new ArrayList<>();
+        for (StoryFrame frame : frames) {
+            if (frame.step() instanceof ClusterStep.ReplaceDisk(String server)) {
+                newDisks.put(server, told.size());
+            }
+            boolean isEarlier =
+                    frame.step() instanceof ClusterStep.Deliver deliver
+                            && firstArrivals.computeIfAbsent(deliver.message(), _ -> told.size())
+                                    < newDisks.getOrDefault(frame.from(), 0);
+            told.add(isEarlier ? frame.ofAnEarlierStay() : frame);
+        }
+        return List.copyOf(told);
     }
 
     private static void perform(SimulatedCluster cluster, TimedStep step) {

@@ -19,6 +19,18 @@ import proglog.raft.TimeoutNow;
 record StoryFrame(
         ClusterStep step, String text, Optional<String> breach, List<ServerView> servers) {
 
+    private static final String EARLIER_STAY =
+            "This late copy is from before its sender lost its disk.";
+
+    /// This frame, for a message that was sent before its sender's disk was replaced.
+    StoryFrame ofAnEarlierStay() {
+        return new StoryFrame(step, EARLIER_STAY, breach, servers);
+    }
+
+    boolean isOfAnEarlierStay() {
+        return text.equals(EARLIER_STAY);
+    }
+
     /// The server that sent what arrived in this step, or an empty name.
     String from() {
         return step instanceof ClusterStep.Deliver deliver ? deliver.message().from() : "";
@@ -33,6 +45,7 @@ record StoryFrame(
             case ClusterStep.Sync _ -> "disk";
             case ClusterStep.Crash _ -> "crash";
             case ClusterStep.Restart _ -> "restart";
+            case ClusterStep.ReplaceDisk _ -> "new disk";
             case ClusterStep.Append _ -> "append";
             case ClusterStep.Read _ -> "read";
             case ClusterStep.TakeSnapshot _ -> "snapshot";

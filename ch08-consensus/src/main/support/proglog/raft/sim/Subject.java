@@ -8,13 +8,17 @@ import proglog.raft.RaftCore;
 /// @param isStrict whether a run ends at the first step that breaks a rule. Otherwise it goes on
 ///   until harm is done, and only its story marks that step
 /// @param origin the term and the index with which a run begins
-record Subject(RaftCore.Factory factory, Scope scope, boolean isStrict, Origin origin) {
+record Subject(RaftCore.Factory factory, Milestone scope, boolean isStrict, Origin origin) {
 
     /// The package `proglog.raft`, whose methods have checks of their own for the rules.
-    static final Subject RAFT = new Subject(Raft::new, Scope.SNAPSHOTS, false);
+    static final Subject RAFT = new Subject(Raft::new, Milestone.SEND_SNAPSHOTS, false);
 
-    Subject(RaftCore.Factory factory, Scope scope, boolean isStrict) {
+    Subject(RaftCore.Factory factory, Milestone scope, boolean isStrict) {
         this(factory, scope, isStrict, Origin.ZERO);
+    }
+
+    Subject at(Milestone other) {
+        return new Subject(factory, other, isStrict, origin);
     }
 
     Subject from(Origin other) {

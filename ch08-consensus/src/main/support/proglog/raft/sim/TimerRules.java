@@ -17,6 +17,9 @@ final class TimerRules {
     /// After so many ticks, any timer has run out.
     static final int MOST_TICKS = 2 * ELECTION_TICKS + 1;
 
+    private static final String NO_STEPPING_DOWN =
+            "The lesson rules out that a leader steps down before it sees a later term.";
+
     private final Map<String, Long> sentTicks = new HashMap<>(); // by follower: the last request
     private final CatchUpRule catchUp = new CatchUpRule();
     private long begunTicks; // the earliest tick at which the running timeout can have begun
@@ -33,7 +36,8 @@ final class TimerRules {
                 "starts an election, but is not a voter according to its own log.");
         move.require(
                 !runs || move.role != RaftRole.LEADER,
-                "leads, and starts an election. A leader has no election timeout.");
+                "leads, and starts an election. A leader has no election timeout. %s",
+                NO_STEPPING_DOWN);
         move.require(
                 !runs || move.voters.size() == 1 || now - begunTicks >= ELECTION_TICKS,
                 "starts an election after only %s ticks. A new timeout of at least %s ticks begins"
@@ -74,9 +78,10 @@ final class TimerRules {
                     voter.equals(move.raft.id())
                             || now - sentTicks.computeIfAbsent(voter, _ -> now)
                                     <= HEARTBEAT_TICKS + 1,
-                    "leads, and has sent the voter %s no AppendEntries for more than %s ticks.",
+                    "leads, and has sent the voter %s no AppendEntries for more than %s ticks. %s",
                     voter,
-                    HEARTBEAT_TICKS);
+                    HEARTBEAT_TICKS,
+                    NO_STEPPING_DOWN);
         }
         for (OutgoingMessage sent : move.sent) {
             if (Move.isOfLeader(sent.message())) {

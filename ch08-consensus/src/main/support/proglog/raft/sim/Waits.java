@@ -19,7 +19,10 @@ final class Waits {
     private final Map<String, ServerView> servers = new HashMap<>();
     private final Map<String, List<Message>> arrived = new HashMap<>(); // by receiver, in order
 
-    private Waits(List<ServerView> end, List<TimedStep> steps) {
+    private final boolean mustCommit;
+
+    private Waits(List<ServerView> end, List<TimedStep> steps, Milestone scope) {
+        this.mustCommit = scope.includes(Milestone.COMMIT);
         end.forEach(server -> servers.put(server.name(), server));
         for (TimedStep timed : steps) {
             if (timed.step() instanceof ClusterStep.Deliver(String to, Message message)) {
@@ -29,8 +32,8 @@ final class Waits {
     }
 
     /// Some sentences about each server, which stands as in `end` after the `steps`.
-    static List<String> of(List<ServerView> end, List<TimedStep> steps) {
-        Waits waits = new Waits(end, steps);
+    static List<String> of(List<ServerView> end, List<TimedStep> steps, Milestone scope) {
+        Waits waits = new Waits(end, steps, scope);
         return end.stream().flatMap(waits::of).toList();
     }
 
@@ -49,7 +52,9 @@ final class Waits {
                         .toList();
         String leads = "%s leads term %s".formatted(leader.name(), leader.term());
         String head;
-        if (leader.commitIndex() == leader.lastIndex()) {
+        if (!mustCommit) {
+            head = leads + ".";
+        } else if (leader.commitIndex() == leader.lastIndex()) {
             head = "%s, and has committed its whole log.".formatted(leads);
         } else if (2 * behind.size() < leader.voters().size()) {
             head =
@@ -151,6 +156,9 @@ final class Waits {
         if (same < leader.lastIndex()) {
             return "waits for the entry at index %s. The last request from %s has %s."
                     .formatted(same + 1, leader.name(), content(last.get()));
+        }
+        if (!mustCommit) {
+            return "has all entries of %s.".formatted(leader.name());
         }
         if (follower.commitIndex() == leader.lastIndex()) {
             return "has applied all entries of %s.".formatted(leader.name());

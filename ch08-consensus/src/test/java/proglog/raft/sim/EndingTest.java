@@ -74,7 +74,7 @@ final class EndingTest {
                         gets("c", new AppendEntries(2, "a", 9, 2, List.of(), 3, 0)),
                         gets("a", new AppendEntries.Reply(2, "c", false, 4, 0)));
 
-        assertThat(Waits.of(end, steps))
+        assertThat(Waits.of(end, steps, Milestone.COMMIT))
                 .containsExactly(
                         "a leads term 2, and waits for no one: a majority has acknowledged index 9."
                                 + " Yet it has committed only up to index 3.",
@@ -93,7 +93,11 @@ final class EndingTest {
                         server("b", CANDIDATE, 0, 0, 0),
                         server("c", FOLLOWER, 0, 0, 0));
 
-        assertThat(Waits.of(end, List.of(gets("b", new RequestVote(2, "a", 0, 0)))))
+        assertThat(
+                        Waits.of(
+                                end,
+                                List.of(gets("b", new RequestVote(2, "a", 0, 0))),
+                                Milestone.COMMIT))
                 .contains(
                         "a is a candidate in term 2, and waits for the vote of b, which has voted"
                                 + " for itself, or of c, which has no request.",

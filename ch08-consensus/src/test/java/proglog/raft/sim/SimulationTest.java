@@ -20,7 +20,7 @@ final class SimulationTest {
     @Tag("seconds")
     @Tag("slow") // quick: Stage8uTest, in which the referee watches the model answer
     void theRefereeFindsNoFaultInARightRaft() {
-        var strict = new Subject(Subject.RAFT.factory(), Scope.SNAPSHOTS, true);
+        var strict = new Subject(Subject.RAFT.factory(), Milestone.SEND_SNAPSHOTS, true);
 
         assertThat(new SeedRange(strict, 0, 299).findMistake().map(Story::of).map(Ladder::draw))
                 .isEmpty();
@@ -37,7 +37,7 @@ final class SimulationTest {
     // Few enough to run for each mutant. A failure is not shrunk, which would take seconds.
     @Test
     void theFirstRunsBreakNoRuleAndNoProperty() {
-        var strict = new Subject(Subject.RAFT.factory(), Scope.SNAPSHOTS, true);
+        var strict = new Subject(Subject.RAFT.factory(), Milestone.SEND_SNAPSHOTS, true);
 
         for (long seed = 0; seed < 16; seed++) {
             assertThat(Simulation.run(strict, seed).map(FailedRun::violation))

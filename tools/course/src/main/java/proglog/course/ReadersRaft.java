@@ -33,7 +33,7 @@ final class ReadersRaft {
             throw e.getCause() instanceof RuntimeException own ? own : new IllegalStateException(e);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    NAME + " must be public, with the public constructor of stage 8r's starter", e);
+                    NAME + " must be public, with the public constructor of its starter", e);
         }
     }
 }

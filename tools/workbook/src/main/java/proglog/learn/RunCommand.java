@@ -27,7 +27,11 @@ record RunCommand(Project project, PrintStream out) {
                         .filter(place -> Files.exists(project.folder().resolve(place, "Main.java")))
                         .findFirst()
                         .orElseGet(() -> project.answers().packageFolder(stage.chapter()));
-        return run(List.of(stage), folder, arguments);
+        List<String> words = new ArrayList<>(arguments);
+        if (stage.isOfOwnRaft()) { // these share one Main, which asks whose rules hold
+            words.addFirst(stage.shortName());
+        }
+        return run(List.of(stage), folder, words);
     }
 
     private int run(List<Stage> stages, String folder, List<String> arguments) {

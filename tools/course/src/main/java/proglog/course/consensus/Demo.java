@@ -36,12 +36,23 @@ public record Demo(
 
     private static final List<String> STAGES =
             List.of("8a", "8b", "8c", "8d", "8e", "8f", "8g", "8h", "8i");
+    private static final List<String> NAMES =
+            List.of(
+                    "guided-vote",
+                    "guided-election",
+                    "guided-entries",
+                    "guided-repair",
+                    "guided-commit",
+                    "guided-partition",
+                    "guided-snapshot",
+                    "state-machine",
+                    "replicated-log");
     private static final String USAGE =
             """
             usage: ./learn run 8                    the scene of the last stage that is written
-                   ./learn run 8 8c                 the scene of a stage, 8a to 8i
+                   ./learn run 8 state-machine      the scene of that stage, or of a guided one
                    ./learn run 8 jraft              three nodes on SOFAJRaft; course: on your Raft
-                   ./learn run 8 simulate [SEEDS]   your Raft in the simulator: 7, or 0..9999\
+                   ./learn run 8 simulate [SEEDS]   guided Raft in the simulator: 7, or 0..9999\
             """;
 
     /// Opens a log in a folder, which exists.
@@ -53,7 +64,10 @@ public record Demo(
 
     /// Shows what the arguments of `./learn run 8` ask for. Exits if they are not understood.
     public void run(String... arguments) throws IOException {
-        List<String> words = List.of(arguments);
+        List<String> words =
+                Stream.of(arguments)
+                        .map(word -> NAMES.contains(word) ? STAGES.get(NAMES.indexOf(word)) : word)
+                        .toList();
         if (!words.isEmpty() && words.getFirst().equals("simulate")) {
             proglog.raft.sim.Main.main(words.stream().skip(1).toArray(String[]::new));
             return;
@@ -81,12 +95,15 @@ public record Demo(
                                 : EngineKind.JRAFT);
                 return;
             } else if (scene.isPresent()) {
-                IO.println("stage " + stage);
+                IO.println("stage " + NAMES.get(STAGES.indexOf(stage)));
                 scene.get().forEach(IO::println);
                 return;
             }
         }
-        IO.println("there is nothing to show before stage 8a is written\n" + USAGE);
+        IO.println(
+                "there is nothing to show before stage state-machine or guided-vote is written;"
+                    + " ./learn run elections shows your own Raft\n"
+                        + USAGE);
     }
 
     private Optional<List<String>> ifWritten(String stage) throws IOException {

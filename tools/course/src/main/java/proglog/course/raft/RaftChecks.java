@@ -10,26 +10,27 @@ import org.junit.jupiter.api.Timeout;
 import proglog.course.SourceOrder;
 import proglog.course.Story;
 import proglog.raft.RaftServer;
+import proglog.raft.sim.RaftStage;
 import proglog.raft.sim.Simulator;
 
-/// Stages 8r to 8u: a Raft follows figure 2 in the simulator, as far as the stage asks.
+/// A Raft follows the rules of the lesson in the simulator, as far as the stage asks.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(SourceOrder.class)
 @Timeout(120)
 public abstract class RaftChecks {
 
-    private static final int SEEDS = Integer.getInteger("proglog.course.seeds", 150);
-    private static final int EARLY_SEEDS = SEEDS * 4 / 15; // before 8t, runs differ little
+    private static final int MOST_SEEDS = 150;
+    private static final int SEEDS = Integer.getInteger("proglog.course.seeds", MOST_SEEDS);
 
     final RaftServer.Factory factory;
     final Simulator simulator;
-    private final String stage;
+    private final RaftStage stage;
     private Optional<Story> failure = Optional.empty();
 
     protected RaftChecks(String stage, RaftServer.Factory factory) {
-        this.stage = stage;
+        this.stage = RaftStage.called(stage).orElseThrow();
         this.factory = factory;
-        this.simulator = Replays.simulator(stage, factory);
+        this.simulator = this.stage.simulator(factory);
     }
 
     @Test
@@ -40,7 +41,7 @@ public abstract class RaftChecks {
     @Test
     void followsTheRulesInRandomRuns() throws IOException {
         requireNoEarlierFailure();
-        requireNone(simulator.findInSeeds(stage.compareTo("8t") < 0 ? EARLY_SEEDS : SEEDS));
+        requireNone(simulator.findInSeeds(Math.ceilDiv(stage.seeds() * SEEDS, MOST_SEEDS)));
     }
 
     @Test
@@ -66,7 +67,7 @@ public abstract class RaftChecks {
         if (found.isPresent()) {
             Simulator.Run run = found.get();
             String advice =
-                    "%s shows it in a browser. To stop before a step: ./learn run 8r %s %s %s"
+                    "%s shows it in a browser. To stop before a step: ./learn run %s %s %s"
                             .formatted(Replays.writePage(run), stage, run.name(), run.markedStep());
             failure =
                     Optional.of(

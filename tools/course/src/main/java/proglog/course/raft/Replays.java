@@ -5,48 +5,46 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import proglog.raft.RaftServer;
-import proglog.raft.sim.Scope;
+import proglog.raft.sim.RaftStage;
 import proglog.raft.sim.Simulator;
 
-/// `./learn run 8r`: tells runs of a Raft from an empty class, and replays them for a debugger.
+/// Tells runs of a Raft from an empty class, and replays them for a debugger.
 ///
 /// @param beforeTheStep gets the server that the last step of a replay is about to happen to
 public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeTheStep) {
 
-    private static final Map<String, Scope> SCOPES =
+    // In `./learn run 8r 8t harm`, a code also stands for the stages that were split off it.
+    private static final Map<String, String> CODES =
             Map.of(
                     "8r",
-                    Scope.ELECTIONS,
+                    "elections",
                     "8s",
-                    Scope.REPLICATION,
+                    "commit",
                     "8t",
-                    Scope.NEW_LEADERS,
+                    "old-entries",
                     "8u",
-                    Scope.CRASHES,
+                    "crashes",
                     "8v",
-                    Scope.VOTERS,
+                    "membership",
                     "8w",
-                    Scope.SNAPSHOTS);
+                    "send-snapshots");
     private static final int SEEDS = 2000;
     private static final String USAGE =
             """
-            usage: ./learn run 8r STAGE RUN        the story of a run: a seed, or a script's name
-                   ./learn run 8r STAGE RUN STEP   replays it up to that step, for a debugger
-                   ./learn run 8r STAGE            looks for a mistake with 2000 seeds
-                   ./learn run 8r STAGE harm       the same, but goes on after a broken rule
-            STAGE is 8r, 8s, 8t, 8u, 8v or 8w, and says what may go wrong.\
+            usage: ./learn run STAGE            a story that shows what the stage adds
+                   ./learn run STAGE RUN        the story of a run: a seed, or a script's name
+                   ./learn run STAGE RUN STEP   replays it up to that step, for a debugger
+                   ./learn run STAGE search     looks for a mistake with 2000 seeds
+                   ./learn run STAGE harm       the same, but goes on after a broken rule
+            STAGE is a stage of your Raft, such as elections, and says what may go wrong.\
             """;
-
-    static Simulator simulator(String stage, RaftServer.Factory factory) {
-        return Simulator.of(factory, Objects.requireNonNull(SCOPES.get(stage), stage));
-    }
 
     static Path writePage(Simulator.Run run) throws IOException {
         Path page = Files.createDirectories(Path.of("target")).resolve("raft-story.html");
@@ -56,14 +54,18 @@ public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeThe
     /// Does what `arguments` say, and returns the exit code: 0 if the Raft is right in these runs,
     /// 1 if it is not, and 2 for wrong arguments.
     public int run(String... arguments) throws IOException {
-        List<String> words = arguments.length == 0 ? List.of("8r", "1") : List.of(arguments);
-        if (!SCOPES.containsKey(words.getFirst()) || words.size() > 3) {
+        List<String> words = withoutCode(List.of(arguments));
+        Optional<RaftStage> stage = RaftStage.called(words.getFirst());
+        if (stage.isEmpty()
+                || words.size() > 3
+                || (words.size() == 3 && !words.get(2).matches("\\d{1,9}"))) {
             System.err.println(USAGE);
             return 2;
         }
-        Simulator simulator = simulator(words.getFirst(), factory);
+        Simulator simulator = stage.get().simulator(factory);
+        String name = words.size() > 1 ? words.get(1) : stage.get().example();
         try {
-            Optional<Simulator.Run> run = silently(() -> find(simulator, words));
+            Optional<Simulator.Run> run = silently(() -> find(simulator, name));
             if (run.isEmpty()) {
                 IO.println(SEEDS + " simulations: nothing went wrong");
                 return 0;
@@ -76,13 +78,26 @@ public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeThe
         }
     }
 
-    private static Optional<Simulator.Run> find(Simulator simulator, List<String> words) {
-        if (words.size() == 1) {
-            return simulator.findInScripts().or(() -> simulator.findInSeeds(SEEDS));
+    // A code overrules the stage that ./learn has put before it, and by itself asks for a search.
+    private static List<String> withoutCode(List<String> given) {
+        if (given.isEmpty()) {
+            return List.of(RaftStage.ELECTIONS.toString());
         }
-        return words.get(1).equals("harm")
-                ? simulator.untilHarm().findInSeeds(SEEDS)
-                : Optional.of(simulator.run(words.get(1)));
+        int first = given.size() > 1 && CODES.containsKey(given.get(1)) ? 1 : 0;
+        List<String> words = new ArrayList<>(given.subList(first, given.size()));
+        if (words.size() == 1 && CODES.containsKey(words.getFirst())) {
+            words.add("search");
+        }
+        words.set(0, CODES.getOrDefault(words.getFirst(), words.getFirst()));
+        return words;
+    }
+
+    private static Optional<Simulator.Run> find(Simulator simulator, String name) {
+        return switch (name) {
+            case "search" -> simulator.findInScripts().or(() -> simulator.findInSeeds(SEEDS));
+            case "harm" -> simulator.untilHarm().findInSeeds(SEEDS);
+            default -> Optional.of(simulator.run(name));
+        };
     }
 
     private void tell(Simulator.Run run, List<String> words) throws IOException {

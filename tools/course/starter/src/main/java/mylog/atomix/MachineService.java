@@ -7,7 +7,7 @@ import io.atomix.primitive.service.BackupOutput;
 import io.atomix.primitive.service.ServiceExecutor;
 import proglog.course.Log;
 
-/// Your `LogMachine` as a service of Atomix (stage 8k). Not thread-safe.
+/// Your `LogMachine` as a service of Atomix (stage atomix-service). Not thread-safe.
 public final class MachineService extends AbstractPrimitiveService<Void> {
 
     public MachineService(PrimitiveType<?, ?, ?> type, Log local) {

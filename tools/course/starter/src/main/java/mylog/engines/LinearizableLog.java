@@ -7,7 +7,7 @@ import mylog.consensus.ReplicatedLog;
 import proglog.consensus.Consensus;
 import proglog.course.Log;
 
-/// A read sees every append that any node acknowledged before the read began (stage 8j).
+/// A read sees every append that any node acknowledged before the read began (stage atomix-raft).
 /// Thread-safe.
 public final class LinearizableLog extends ReplicatedLog {
 

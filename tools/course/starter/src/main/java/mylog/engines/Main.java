@@ -4,7 +4,7 @@ import java.io.IOException;
 import mylog.consensus.LogMachine;
 import proglog.course.consensus.Comparison;
 
-/// `./learn run 8j` compares your Raft with Atomix's.
+/// `./learn run atomix-raft` compares your Raft with Atomix's.
 public final class Main {
 
     public static void main(String[] args) throws IOException {

@@ -4,8 +4,7 @@ import proglog.raft.LogEntry;
 import proglog.raft.Message;
 import proglog.raft.RaftServer;
 
-/// One server of Raft, in a design of your own. The lesson is
-/// `ch08-consensus/from-scratch/README.md`.
+/// One server of Raft, in a design of your own. The lesson is `ch08-consensus/README.md`.
 public final class MyRaft implements RaftServer {
 
     public MyRaft(Start start, Host host) {

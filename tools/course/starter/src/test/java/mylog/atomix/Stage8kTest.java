@@ -2,7 +2,7 @@ package mylog.atomix;
 
 import proglog.course.consensus.AtomixServiceChecks;
 
-/// Stage 8k: make your state machine a service of Atomix.
+/// Stage atomix-service: make your state machine a service of Atomix.
 final class Stage8kTest extends AtomixServiceChecks {
     Stage8kTest() {
         super(MachineService::new, AtomixClient::connect);

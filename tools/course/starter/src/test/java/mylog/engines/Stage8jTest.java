@@ -4,7 +4,7 @@ import mylog.consensus.LogMachine;
 import proglog.course.consensus.Comparison;
 import proglog.course.consensus.LinearizableChecks;
 
-/// Stage 8j: run on Atomix's Raft, and refuse stale reads.
+/// Stage atomix-raft: run on Atomix's Raft, and refuse stale reads.
 final class Stage8jTest extends LinearizableChecks {
 
     @Override

@@ -5,6 +5,6 @@ import proglog.course.raft.RaftChecks;
 final class Stage8rTest extends RaftChecks {
 
     Stage8rTest() {
-        super("8r", MyRaft::new);
+        super("elections", MyRaft::new);
     }
 }

@@ -5,6 +5,6 @@ import proglog.course.raft.RaftChecks;
 final class Stage8sTest extends RaftChecks {
 
     Stage8sTest() {
-        super("8s", MyRaft::new);
+        super("replication", MyRaft::new);
     }
 }

@@ -5,6 +5,6 @@ import proglog.course.raft.RaftChecks;
 final class Stage8tTest extends RaftChecks {
 
     Stage8tTest() {
-        super("8t", MyRaft::new);
+        super("new-leaders", MyRaft::new);
     }
 }

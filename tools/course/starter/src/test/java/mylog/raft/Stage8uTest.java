@@ -5,6 +5,6 @@ import proglog.course.raft.RaftChecks;
 final class Stage8uTest extends RaftChecks {
 
     Stage8uTest() {
-        super("8u", MyRaft::new);
+        super("crashes", MyRaft::new);
     }
 }

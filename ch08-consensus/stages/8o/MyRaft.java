@@ -1,0 +1,247 @@
+package mylog.raft;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import proglog.raft.AppendEntries;
+import proglog.raft.LogEntry;
+import proglog.raft.Message;
+import proglog.raft.RaftServer;
+import proglog.raft.RequestVote;
+import proglog.raft.VoterSet;
+
+/// One server of Raft, as in the paper's figure 2. Not thread-safe.
+public final class MyRaft implements RaftServer {
+
+    private static final String NO_VOTE = "";
+
+    private enum Role {
+        FOLLOWER,
+        CANDIDATE,
+        LEADER
+    }
+
+    /// What a leader knows of a follower's log.
+    private static final class Progress {
+        final long stay; // goes out in `call`, and comes back in the replies
+        long nextIndex; // a guess
+        long matchIndex; // knowledge
+
+        Progress(long stay, long nextIndex) {
+            this.stay = stay;
+            this.nextIndex = nextIndex;
+        }
+    }
+
+    private final Start start;
+    private final Host host;
+    private final RaftLog log;
+    private long term;
+    private String votedFor;
+    private long applied; // also the commit index: an entry is applied at once
+    private Role role = Role.FOLLOWER;
+    private int ticksLeft; // until a leader's next heartbeat, or another server's next election
+    private final Set<String> votes = new HashSet<>();
+    private final Map<String, Progress> followers = new HashMap<>();
+    private long lastChange; // the index of the last VoterSet that this server has proposed
+
+    public MyRaft(Start start, Host host) {
+        this.start = start;
+        this.host = host;
+        this.log = new RaftLog(start.log(), host);
+        this.term = start.term();
+        this.votedFor = start.votedFor();
+        resetElectionTimer();
+    }
+
+    @Override
+    public void tick() {
+        ticksLeft--;
+        if (ticksLeft > 0) {
+            return;
+        }
+        if (role == Role.LEADER) {
+            sendToAll();
+        } else if (voters().contains(start.id())) {
+            startElection();
+        }
+    }
+
+    @Override
+    public void receive(Message message) {
+        if (message.term() > term) {
+            writeTerm(message.term(), NO_VOTE);
+            follow();
+        }
+        switch (message) {
+            case RequestVote request -> vote(request);
+            case AppendEntries request -> accept(request);
+            case RequestVote.Reply reply when reply.term() == term -> count(reply);
+            case AppendEntries.Reply reply when reply.term() == term -> advance(reply);
+            default -> {} // a reply of an earlier term says nothing about this one
+        }
+    }
+
+    @Override
+    public boolean propose(LogEntry.Content content) {
+        if (role != Role.LEADER) {
+            return false;
+        }
+        log.append(term, content);
+        if (content instanceof VoterSet) {
+            lastChange = log.lastIndex();
+            followers.keySet().retainAll(voters()); // a removed voter may return with an empty disk
+        }
+        sendToAll();
+        commitWhatAMajorityHas();
+        return true;
+    }
+
+    private void writeTerm(long newTerm, String vote) {
+        term = newTerm;
+        votedFor = vote;
+        host.writeTerm(term, votedFor);
+    }
+
+    private void resetElectionTimer() {
+        ticksLeft = ELECTION_TICKS + start.random().nextInt(ELECTION_TICKS);
+    }
+
+    private void follow() {
+        if (role == Role.LEADER) {
+            resetElectionTimer();
+        }
+        role = Role.FOLLOWER;
+    }
+
+    private List<String> voters() {
+        return log.voters().orElse(start.founders());
+    }
+
+    private List<String> others() {
+        return voters().stream().filter(voter -> !voter.equals(start.id())).toList();
+    }
+
+    private void startElection() {
+        writeTerm(term + 1, start.id());
+        role = Role.CANDIDATE;
+        resetElectionTimer();
+        var request = new RequestVote(term, start.id(), log.lastIndex(), log.lastTerm());
+        others().forEach(voter -> host.send(voter, request));
+        votes.clear();
+        count(new RequestVote.Reply(term, start.id(), true));
+    }
+
+    private void vote(RequestVote request) {
+        boolean isFree = votedFor.equals(NO_VOTE) || votedFor.equals(request.candidateId());
+        boolean isUpToDate = log.isNoNewerThan(request.lastLogIndex(), request.lastLogTerm());
+        boolean isGranted = request.term() == term && isFree && isUpToDate;
+        if (isGranted) {
+            writeTerm(term, request.candidateId());
+            resetElectionTimer();
+        }
+        host.send(request.from(), new RequestVote.Reply(term, start.id(), isGranted));
+    }
+
+    private void count(RequestVote.Reply reply) {
+        if (role == Role.CANDIDATE && reply.voteGranted()) {
+            votes.add(reply.from());
+            if (voters().stream().filter(votes::contains).count() > voters().size() / 2) {
+                lead();
+            }
+        }
+    }
+
+    private void lead() {
+        role = Role.LEADER;
+        followers.clear();
+        propose(new LogEntry.Blank()); // entries of earlier terms are committed with it
+    }
+
+    private void accept(AppendEntries request) {
+        if (request.term() < term) {
+            answer(request, false, 0);
+            return;
+        }
+        follow();
+        resetElectionTimer();
+        if (!log.has(request.prevLogIndex(), request.prevLogTerm())) {
+            answer(request, false, Math.min(log.lastIndex(), request.prevLogIndex() - 1));
+            return;
+        }
+        log.merge(request.entries());
+        long matchIndex = request.prevLogIndex() + request.entries().size();
+        answer(request, true, matchIndex);
+        applyUpTo(Math.min(request.leaderCommit(), matchIndex));
+    }
+
+    private void answer(AppendEntries request, boolean success, long matchIndex) {
+        var reply = new AppendEntries.Reply(term, start.id(), success, matchIndex, request.call());
+        host.send(request.from(), reply);
+    }
+
+    private void sendToAll() {
+        ticksLeft = HEARTBEAT_TICKS;
+        others().forEach(this::sendEntries);
+    }
+
+    private void sendEntries(String follower) {
+        long stay = progress(follower).stay;
+        long before = progress(follower).nextIndex - 1;
+        List<LogEntry> entries = log.after(before, start.maxEntries());
+        host.send(
+                follower,
+                new AppendEntries(
+                        term, start.id(), before, log.termAt(before), entries, applied, stay));
+    }
+
+    // The first guess is that a follower lacks only the last entry.
+    private Progress progress(String follower) {
+        return followers.computeIfAbsent(
+                follower, _ -> new Progress(lastChange, Math.max(1, log.lastIndex())));
+    }
+
+    private void advance(AppendEntries.Reply reply) {
+        if (role != Role.LEADER || !voters().contains(reply.from())) {
+            return;
+        }
+        Progress progress = progress(reply.from());
+        if (reply.call() != progress.stay) {
+            return; // it tells of a disk that the follower may have lost since
+        }
+        long tried = progress.nextIndex;
+        if (reply.success()) {
+            progress.matchIndex = Math.max(progress.matchIndex, reply.matchIndex());
+            progress.nextIndex = Math.max(tried, progress.matchIndex + 1);
+            commitWhatAMajorityHas();
+        } else {
+            long hint = Math.max(reply.matchIndex(), progress.matchIndex);
+            progress.nextIndex = Math.min(tried, hint + 1);
+        }
+        // A late or repeated reply moves nothing, and so causes no further request.
+        if (progress.nextIndex != tried && progress.nextIndex <= log.lastIndex()) {
+            sendEntries(reply.from());
+        }
+    }
+
+    private void commitWhatAMajorityHas() {
+        long[] ascending = voters().stream().mapToLong(this::matchIndex).sorted().toArray();
+        long index = ascending[(ascending.length - 1) / 2];
+        if (log.termAt(index) == term) {
+            applyUpTo(index);
+        }
+    }
+
+    private long matchIndex(String voter) {
+        return voter.equals(start.id()) ? log.lastIndex() : progress(voter).matchIndex;
+    }
+
+    private void applyUpTo(long index) {
+        while (applied < index) {
+            applied++;
+            host.apply(log.get(applied));
+        }
+    }
+}

@@ -1,0 +1,10 @@
+package mylog.raft;
+
+import proglog.course.raft.RaftChecks;
+
+final class Stage8lTest extends RaftChecks {
+
+    Stage8lTest() {
+        super("commit", MyRaft::new);
+    }
+}

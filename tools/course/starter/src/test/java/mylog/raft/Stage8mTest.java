@@ -1,0 +1,10 @@
+package mylog.raft;
+
+import proglog.course.raft.RaftChecks;
+
+final class Stage8mTest extends RaftChecks {
+
+    Stage8mTest() {
+        super("log-repair", MyRaft::new);
+    }
+}
