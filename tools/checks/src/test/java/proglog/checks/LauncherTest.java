@@ -93,6 +93,30 @@ final class LauncherTest {
     }
 
     @Test
+    void waitsForAnotherBuild() throws IOException, InterruptedException {
+        // The other build ends during the first pause.
+        Path turns = Files.createDirectories(tree.resolve("target/turns/build"));
+        Path claim = Files.createFile(turns.resolve(ProcessHandle.current().pid() + "-1"));
+        Path bin = Files.createDirectory(folder.resolve("quick"));
+        program(bin.resolve("sleep"), "#!/bin/sh\nrm '%s'\n".formatted(claim));
+
+        Outcome outcome =
+                proglog(
+                        Map.of(
+                                "JAVA_HOME",
+                                jdk.toString(),
+                                "PATH",
+                                bin + ":" + System.getenv("PATH")),
+                        "run",
+                        "ch03");
+
+        assertThat(outcome.printed())
+                .startsWith("waiting for another build")
+                .contains("proglog.storage.Main");
+        assertThat(turns).isEmptyDirectory();
+    }
+
+    @Test
     void saysWhatToInstallWithoutAJdk25() throws IOException, InterruptedException {
         Path old = jdk("jdk of old", "17.0.15");
 

@@ -19,6 +19,19 @@ record Build(Path root, PrintStream out) {
 
     /// Makes sure that the tests of `chapter` can be run.
     void ensure(Chapter chapter) {
+        try (Turn _ = Turn.toBuild(root, out)) {
+            buildIfStale(chapter);
+        }
+    }
+
+    /// `classPath` on [ClassCopies].
+    ClassPath copied(ClassPath classPath) {
+        try (Turn _ = Turn.toBuild(root, out)) {
+            return new ClassCopies(root).of(classPath);
+        }
+    }
+
+    private void buildIfStale(Chapter chapter) {
         Path tools = root.resolve(OURS);
         Path folder = chapter.folder();
         if (isFresh(folder) && isFresh(tools)) {
@@ -29,17 +42,51 @@ record Build(Path root, PrintStream out) {
                 "building the reference of %s %s%n",
                 chapter.name(),
                 isFirst ? "once; this takes a few minutes ..." : "again: its sources changed ...");
-        String modules = chapter.name() + "," + OURS;
-        new Maven(root, out)
-                .run(
-                        "the reference does not build",
-                        List.of(
-                                "-DskipTests",
-                                "-Derrorprone.skip",
-                                "-pl",
-                                modules,
-                                "-am",
-                                "package"));
+        run(chapter.name() + "," + OURS, "the reference does not build");
+    }
+
+    /// Has Maven build `modules` and what they need.
+    void run(String modules, String failure) {
+        try (Turn _ = Turn.toBuild(root, out)) {
+            markFreshModules();
+            new Maven(root, out)
+                    .run(
+                            failure,
+                            List.of(
+                                    "-DskipTests",
+                                    "-Derrorprone.skip",
+                                    "-Dfresh.skip",
+                                    "-pl",
+                                    modules,
+                                    "-am",
+                                    "package"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    // As in ./proglog: Maven leaves the modules before the first stale one alone, so a cluster that
+    // runs keeps its jars.
+    private void markFreshModules() throws IOException {
+        List<Path> sources = new ArrayList<>(List.of(root.resolve("pom.xml")));
+        boolean isFresh = true;
+        for (String module :
+                Module.names(root).takeWhile(name -> !name.contains("client")).toList()) {
+            sources.addAll(List.of(root.resolve(module, "pom.xml"), root.resolve(module, "src")));
+            Path built = root.resolve(module, "target/built");
+            isFresh &= Files.exists(built);
+            for (Path source : sources) {
+                isFresh =
+                        isFresh
+                                && !(Files.exists(source)
+                                        && holdsNewer(source, Files.getLastModifiedTime(built)));
+            }
+            if (isFresh) {
+                Files.writeString(built.resolveSibling("fresh"), "");
+            } else {
+                Files.deleteIfExists(built.resolveSibling("fresh"));
+            }
+        }
     }
 
     // Maven leaves target/built behind, dated when that build began.

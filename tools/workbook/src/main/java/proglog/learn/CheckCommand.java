@@ -167,7 +167,7 @@ record CheckCommand(Workbook workbook, boolean isDebugged, PrintStream out) {
     }
 
     private TestProcess compiled(Chapter chapter, List<Overlay> overlays, Duration patience) {
-        ClassPath classPath = chapter.classPath();
+        ClassPath classPath = build().copied(chapter.classPath());
         List<Path> own = new ArrayList<>();
         for (Overlay overlay : overlays) {
             Path classes = workbook.classes(overlay.chapter());

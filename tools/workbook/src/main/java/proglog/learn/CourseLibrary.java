@@ -49,8 +49,25 @@ record CourseLibrary(
             "<exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>";
 
     /// Builds what is missing or older than its sources, and says so on `out`.
-    static synchronized CourseLibrary build(Path root, PrintStream out) {
-        return new LibraryBuild(root, out).library();
+    static CourseLibrary build(Path root, PrintStream out) {
+        try (Turn _ = Turn.toBuild(root, out)) {
+            return new LibraryBuild(root, out).library();
+        }
+    }
+
+    /// The same on [ClassCopies], for programs that may run beside a later build.
+    static CourseLibrary copied(Path root, PrintStream out) {
+        try (Turn _ = Turn.toBuild(root, out)) {
+            CourseLibrary built = build(root, out);
+            ClassCopies copies = new ClassCopies(root);
+            return new CourseLibrary(
+                    root,
+                    copies.of(new ClassPath(built.classes)).entries(),
+                    built.jars,
+                    copies.of(built.runner),
+                    built.stamp,
+                    built.isNew);
+        }
     }
 
     Path folder() {

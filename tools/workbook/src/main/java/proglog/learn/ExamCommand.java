@@ -164,24 +164,21 @@ record ExamCommand(Project project, PrintStream out) {
 
     private ClassPath built() {
         Path module = project.root().resolve(MODULE);
-        if (!new Build(project.root(), out).isFresh(module)) {
-            out.println("building the exam and the production node; this takes a few minutes ...");
-            new Maven(project.root(), out)
-                    .run(
-                            "the exam does not build",
-                            List.of(
-                                    "-DskipTests",
-                                    "-Derrorprone.skip",
-                                    "-pl",
-                                    MODULE,
-                                    "-am",
-                                    "package"));
+        Build build = new Build(project.root(), out);
+        try (Turn _ = Turn.toBuild(project.root(), out)) {
+            if (!build.isFresh(module)) {
+                out.println(
+                        "building the exam and the production node; this takes a few minutes ...");
+                build.run(MODULE, "the exam does not build");
+            }
+            // Ours come first: the engine jraft replaces classes of a library.
+            return new ClassPath(
+                    build.copied(ClassPath.of(module)).entries().stream()
+                            .sorted(
+                                    Comparator.comparing(
+                                            entry -> entry.toString().endsWith(".jar")))
+                            .toList());
         }
-        // Ours come first: the engine jraft replaces classes of a library.
-        return new ClassPath(
-                ClassPath.of(module).entries().stream()
-                        .sorted(Comparator.comparing(entry -> entry.toString().endsWith(".jar")))
-                        .toList());
     }
 
     private Path flags() {
@@ -204,7 +201,7 @@ record ExamCommand(Project project, PrintStream out) {
     }
 
     private String compiled(ProjectFiles files) {
-        CourseLibrary library = CourseLibrary.build(project.root(), out);
+        CourseLibrary library = CourseLibrary.copied(project.root(), out);
         try (ProjectCompiler compiler = ProjectCompiler.open(library, project.scratch())) {
             ClassPath below = library.classPath();
             return below.behind(compiler.compile(files, below)).toString();

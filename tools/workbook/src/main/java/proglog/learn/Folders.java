@@ -5,6 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +15,8 @@ import java.util.stream.Stream;
 
 /// Folders that hold nothing but what was made here.
 final class Folders {
+
+    private static final Duration KEPT = Duration.ofHours(12);
 
     private Folders() {}
 
@@ -63,6 +68,46 @@ final class Folders {
         }
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// A word that changes when a file below `paths` is written, comes or goes.
+    static String stamp(List<Path> paths) {
+        StringBuilder text = new StringBuilder();
+        for (Path path : paths) {
+            try (Stream<Path> files = Files.exists(path) ? Files.walk(path) : Stream.empty()) {
+                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                    text.append(path.relativize(file)).append(Files.getLastModifiedTime(file));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return ProjectFiles.NONE.with("", text.toString()).fingerprint();
+    }
+
+    /// Notes that `folder` is in use now, and returns it.
+    static Path used(Path folder) {
+        try {
+            return Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Deletes the folders in `parent` whose names begin with `prefix`, and that have not been
+    /// [#used] for hours.
+    static void deleteUnused(Path parent, String prefix) {
+        Instant limit = Instant.now().minus(KEPT);
+        try {
+            for (Path folder : list(parent)) {
+                if (String.valueOf(folder.getFileName()).startsWith(prefix)
+                        && Files.getLastModifiedTime(folder).toInstant().isBefore(limit)) {
+                    Files.delete(emptied(folder));
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,13 +1,8 @@
 package proglog.learn;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -18,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// Builds what a reader's project stands on, several times quicker than Maven: only main code, all
 /// modules at once, on all processors. Maven just fetches the libraries. For one thread only.
@@ -59,15 +53,14 @@ final class LibraryBuild {
         Path workbook = root.resolve("tools/workbook");
         if (others.isEmpty() && new Build(root, out).isFresh(workbook)) {
             ClassPath resolved = ClassPath.built(root.resolve(CourseLibrary.MODULE));
-            return library(List.of(), resolved, ClassPath.of(workbook), stamp(inputs), false);
+            return library(
+                    List.of(), resolved, ClassPath.of(workbook), Folders.stamp(inputs), false);
         }
         inputs.addAll(List.of(root.resolve("pom.xml"), root.resolve(RUNNER)));
         inputs.addAll(paths(others, "pom.xml"));
         inputs.addAll(paths(others, "src/main"));
-        try (FileChannel file =
-                        FileChannel.open(Folders.made(target).resolve("lock"), CREATE, WRITE);
-                FileLock _ = file.lock()) { // against a second ./learn
-            return built(stamp(inputs));
+        try {
+            return built(Folders.stamp(inputs));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -221,20 +214,5 @@ final class LibraryBuild {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    // A word that changes when a file below `paths` is written, comes or goes.
-    private static String stamp(List<Path> paths) {
-        StringBuilder text = new StringBuilder();
-        for (Path path : paths) {
-            try (Stream<Path> files = Files.exists(path) ? Files.walk(path) : Stream.empty()) {
-                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    text.append(path.relativize(file)).append(Files.getLastModifiedTime(file));
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return ProjectFiles.NONE.with("", text.toString()).fingerprint();
     }
 }

@@ -29,8 +29,10 @@ record Maven(Path root, PrintStream out) {
     /// @param failure what it means if Maven fails
     void run(String failure, List<String> arguments) {
         Path log = root.resolve("target/learn-build.log");
-        if (run(arguments, log) == 0) {
-            return;
+        try (Turn _ = Turn.toBuild(root, out)) {
+            if (run(arguments, log) == 0) {
+                return;
+            }
         }
         throw new StuckException(
                 OFFLINE.matcher(Chapter.read(log)).find()

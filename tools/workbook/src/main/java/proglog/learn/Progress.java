@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 
 /// What `./learn` remembers from one command to the next, in a file. For one thread only.
 final class Progress {
@@ -23,14 +24,19 @@ final class Progress {
     }
 
     void put(String key, String value) {
-        Properties all = read();
-        all.setProperty(key, value);
-        write(all);
+        change(all -> all.setProperty(key, value));
     }
 
     void remove(String key) {
-        Properties all = read();
-        if (all.remove(key) != null) {
+        if (get(key).isPresent()) {
+            change(all -> all.remove(key));
+        }
+    }
+
+    private void change(Consumer<Properties> change) {
+        try (Turn _ = Turn.take(file.resolveSibling(""), "write", System.err)) {
+            Properties all = read();
+            change.accept(all);
             write(all);
         }
     }

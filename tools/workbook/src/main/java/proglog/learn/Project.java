@@ -67,7 +67,7 @@ record Project(Workbook workbook, Path folder) {
         return route;
     }
 
-    /// The stages whose tests the project lacks, as one does that is older than they are.
+    /// The stages whose tests the project lacks, because they are newer or off its road.
     List<Stage> missingStages() {
         List<String> tests =
                 Chapter.javaFiles(folder.resolve(ProjectFiles.TESTS)).stream()
@@ -78,7 +78,7 @@ record Project(Workbook workbook, Path folder) {
 
     /// The course's library, built if it is stale, with what the reader has added to the POM.
     CourseLibrary library(PrintStream out) {
-        CourseLibrary library = CourseLibrary.build(root(), out);
+        CourseLibrary library = CourseLibrary.copied(root(), out);
         boolean hasMore =
                 Module.read(folder, "").dependencies().size() > 1
                         || Chapter.read(folder.resolve("pom.xml")).contains("<scope>test<");

@@ -4,24 +4,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Compiles a reader's project without Maven, so that a check answers in seconds. For one thread
 /// only.
 ///
-/// Classes go into a folder that is named after their sources. So what has not changed is not
-/// compiled again, and a program that still runs keeps its classes.
+/// Classes go into a folder that is named after their sources and the library. So what has not
+/// changed is not compiled again, and a program that still runs keeps its classes.
 ///
 /// @param target the folder of those folders
 record ProjectCompiler(CourseLibrary library, Path target, Compilation compilation)
         implements AutoCloseable {
 
     private static final String DONE = "compiled";
-    private static final Duration KEPT = Duration.ofHours(12);
 
     static ProjectCompiler open(CourseLibrary library, Path target) {
         return new ProjectCompiler(library, target, Compilation.on(library.classPath()));
@@ -37,7 +33,7 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
         ProjectFiles protos = files.below(ProjectFiles.PROTO);
         Path generated =
                 compiled(
-                        "proto-" + protos.fingerprint(),
+                        "classes-proto-" + protos.with("", library.stamp()).fingerprint(),
                         () ->
                                 new Protoc(library)
                                         .generate(
@@ -60,22 +56,23 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
         return "classes-"
                 + files.named(name -> name.endsWith(".java"))
                         .with(files.below(ProjectFiles.PROTO))
-                        .with("", below.toString().replace(library.root().toString(), ""))
+                        .with(
+                                library.stamp(),
+                                below.toString().replace(library.root().toString(), ""))
                         .fingerprint();
     }
 
-    private boolean isCurrent(Path folder) {
-        Path done = folder.resolve(DONE);
-        return Files.exists(done) && Chapter.read(done).equals(library.stamp());
+    private static boolean isCurrent(Path folder) {
+        return Files.exists(folder.resolve(DONE));
     }
 
     private Path compiled(String name, Supplier<ProjectFiles> sources, ClassPath classPath) {
         Path folder = target.resolve(name);
-        if (isCurrent(folder)) {
-            return folder;
-        }
-        try {
-            deleteOldClasses();
+        try (Turn _ = Turn.take(target, "compilation", System.err)) {
+            if (isCurrent(folder)) {
+                return Folders.used(folder);
+            }
+            Folders.deleteUnused(target, "classes-");
             ProjectFiles files = sources.get();
             Folders.emptied(folder);
             if (!files.texts().isEmpty()) {
@@ -90,18 +87,6 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
             return folder;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private void deleteOldClasses() throws IOException {
-        Instant limit = Instant.now().minus(KEPT);
-        try (Stream<Path> folders = Files.list(Files.createDirectories(target))) {
-            for (Path folder : folders.toList()) {
-                if (String.valueOf(folder.getFileName()).startsWith("classes-")
-                        && Files.getLastModifiedTime(folder).toInstant().isBefore(limit)) {
-                    Files.delete(Folders.emptied(folder));
-                }
-            }
         }
     }
 }
