@@ -41,10 +41,10 @@ final class ProjectTest {
         assertThat(learnIn(fresh, "check")).startsWith("2\n").contains("./learn new makes it");
         assertThat(learnIn(fresh, "new"))
                 .startsWith("0\n")
-                .contains("next: stage 1a", "ch01-http-log/README.md");
+                .contains("next: stage list", "ch01-http-log/README.md");
         assertThat(learnIn(fresh, "check"))
-                .startsWith("1\nstage 1a")
-                .contains("not written yet: MemoryLog.java:", "./learn hint 1a");
+                .startsWith("1\nstage list")
+                .contains("not written yet: MemoryLog.java:", "./learn hint list");
     }
 
     @BeforeEach
@@ -62,28 +62,28 @@ final class ProjectTest {
                 .startsWith("0\nyour previous files are saved in");
 
         assertThat(learn("check", "1A"))
-                .startsWith("0\ngreen: stage 1a")
-                .contains("next: stage 1b");
+                .startsWith("0\ngreen: stage list")
+                .contains("next: stage lock");
         try (Stream<Path> kept = Files.walk(home.resolve(".learn/backups"))) {
             assertThat(kept.filter(file -> file.endsWith("MemoryLog.java")))
                     .singleElement()
                     .satisfies(file -> assertThat(file).content().endsWith("// my first try\n"));
         }
-        assertThat(learn("status")).containsPattern("ch01-http-log +\\[#\\.");
-        append(LOG, "// a later thought\n");
-        assertThat(learn("status")).containsPattern("ch01-http-log +\\[\\?\\.");
+        assertThat(learn("status")).contains(" 1[#.");
     }
 
     @Test
-    void theLastStageOfAChapterChecksTheEarlierOnesAgain()
-            throws IOException, InterruptedException {
-        learn("solution", "1", "--take");
+    void aGreenStageChecksTheEarlierOnesAgain() throws IOException, InterruptedException {
+        learn("solution", "lock", "--take");
         append(LOG, "// a later thought\n");
 
-        assertThat(learn("check", "1d"))
-                .startsWith("0\ngreen: stage 1d")
+        assertThat(learn("check", "lock"))
+                .startsWith("0\ngreen: stage lock")
                 .contains(
-                        "green: stage 1a", "see it run: ./learn run 1 follow\n", "next: stage 3a");
+                        "green: stage list",
+                        "see it run: ./learn run ",
+                        " 1[##.",
+                        "next: stage http");
     }
 
     @Test
@@ -91,8 +91,8 @@ final class ProjectTest {
         assertThat(learn("solution", "8a", "--take")).startsWith("0\n");
 
         assertThat(learn("check", "8"))
-                .startsWith("1\ngreen: stage 8a")
-                .contains("stage 8b", "not written yet");
+                .startsWith("1\ngreen: stage guided-vote")
+                .contains("stage guided-election", "not written yet");
         assertThat(learn("cluster")).startsWith("2\n").contains("needs your Raft");
     }
 
@@ -102,11 +102,22 @@ final class ProjectTest {
         Path test = home.resolve("my-proglog/src/test/java/mylog/http/Stage1aTest.java");
         Files.delete(test);
 
-        assertThat(learn("check", "1a")).startsWith("2\n").contains("./learn update");
+        assertThat(learn()).contains("./learn update");
         assertThat(learn("new")).contains("files that were missing: 1\n");
 
         assertThat(test).exists();
         assertThat(home.resolve(LOG)).content().endsWith("// mine\n");
+    }
+
+    @Test
+    void aNewProjectHoldsOnlyTheMainRoad() {
+        Path project = home.resolve("my-proglog");
+
+        assertThat(project.resolve("src/main/java/mylog").toFile().list())
+                .containsExactlyInAnyOrder(
+                        "http", "storage", "grpc", "raft", "consensus", "client", "node");
+        assertThat(List.of("Dockerfile", "k8s", "src/main/java/proglog", "src/test/java/proglog"))
+                .noneMatch(name -> Files.exists(project.resolve(name)));
     }
 
     @Test
@@ -132,7 +143,7 @@ final class ProjectTest {
             throws IOException, InterruptedException {
         append("my-proglog/src/main/java/mylog/storage/FileLog.java", "half a thought");
 
-        assertThat(learn("check", "1a")).startsWith("1\nstage 1a");
+        assertThat(learn("check", "1a")).startsWith("1\nstage list");
     }
 
     @Test
@@ -147,14 +158,17 @@ final class ProjectTest {
 
         Files.writeString(pom, Files.readString(pom).replace("</dependencies>", added));
 
-        assertThat(learn("check", "1a")).startsWith("0\ngreen: stage 1a");
+        assertThat(learn("check", "1a")).startsWith("0\ngreen: stage list");
     }
 
     @Test
-    void mavenRunsTheSameTests() throws IOException, InterruptedException {
-        learn("solution", "1a", "--take");
-        List<String> command =
-                List.of("sh", "mvnw", "-B", "test", "-Dtest=Stage1aTest,Stage4aTest");
+    void mavenRunsTheSameTestsUpToTheFirstStageThatFails()
+            throws IOException, InterruptedException {
+        // As a reader who never runs ./learn again.
+        Files.writeString(
+                home.resolve(LOG),
+                Files.readString(ROOT.resolve("ch01-http-log/stages/1b/MemoryLog.java")));
+        List<String> command = List.of("sh", "mvnw", "-B", "test");
         Map<String, String> environment =
                 Map.of(
                         "JAVA_HOME",
@@ -165,8 +179,10 @@ final class ProjectTest {
         Outcome outcome = Outcome.of(home.resolve("my-proglog"), environment, command);
 
         assertThat(outcome.printed())
-                .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0.* in .*Stage1aTest")
-                .containsPattern("FAILURE! -- in .*Stage4aTest");
+                .containsPattern(
+                        "Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0.*Stage1bTest")
+                .containsOnlyOnce("FAILURE! -- in ")
+                .containsPattern("FAILURE! -- in .*Stage1cTest");
         assertThat(outcome.exitCode()).isEqualTo(1);
     }
 
@@ -205,7 +221,7 @@ final class ProjectTest {
             assertThat(check.waitFor(2, TimeUnit.MINUTES)).isTrue();
             assertThat(parent.resolve("printed"))
                     .content()
-                    .contains("127.0.0.1:" + port, "green: stage 1a");
+                    .contains("127.0.0.1:" + port, "green: stage list");
         } finally {
             check.descendants().forEach(ProcessHandle::destroyForcibly);
             check.destroyForcibly();
@@ -220,13 +236,15 @@ final class ProjectTest {
         return learnIn(home, words);
     }
 
-    // The exit code, and all that was printed.
+    // The exit code, and all that was printed but the waits for other tests.
     private static String learnIn(Path home, String... words)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(ROOT.resolve("learn").toString()));
         command.addAll(List.of(words));
         Outcome outcome = Outcome.of(home, environment(home), command);
-        return outcome.exitCode() + "\n" + outcome.printed();
+        return outcome.exitCode()
+                + "\n"
+                + outcome.printed().replaceAll("waiting for another .*\n", "");
     }
 
     private static Map<String, String> environment(Path home) {

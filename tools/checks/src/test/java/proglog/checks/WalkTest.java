@@ -35,7 +35,7 @@ final class WalkTest {
 
     private static final Pattern STEP =
             Pattern.compile("\\./learn (?:(start) (\\d+)|(check) (\\d+(?:\\.\\d+|[a-z]))|cluster)");
-    private static final Pattern STAGE = Pattern.compile("next: stage (\\w+),");
+    private static final Pattern STAGE = Pattern.compile("next: stage ([\\w-]+),");
     private static final Pattern ALL_GREEN = Pattern.compile("(\\d+) of \\1 tasks are green");
     private static final Path GATE = Path.of("ch10-deploy/mine/proglog/agent/AdminGate.java");
     private static final String WORDS = "another page may not do this";
@@ -71,14 +71,7 @@ final class WalkTest {
 
         assertThat(walkFrom(learn("new"))).contains("main road: ", "next: ./learn exam");
         Path project = folder.resolve("reader/my-proglog");
-        say(
-                "mvnw",
-                "-B",
-                "-q",
-                "-f",
-                project.toString(),
-                "test",
-                "-Dtest=Stage8iTest"); // as an IDE
+        say("mvnw", "-B", "-q", "-f", project.toString(), "test");
         assertThat(walkFrom(learn("road", "full"))).contains("full road: ", "next: ./learn exam");
 
         assertThat(learn()).doesNotContainPattern("\\[#*\\.");
@@ -86,6 +79,34 @@ final class WalkTest {
         Path words = Files.writeString(folder.resolve("words"), "what I wrote\n");
         say("proglog", "produce", words.toString());
         assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n");
+    }
+
+    // A project that lacks a class would end the check with 2, by a compiler error.
+    @Test
+    @Timeout(600)
+    void leavesTheMainRoadAnywhere() throws IOException, InterruptedException {
+        learn("new");
+        for (String stage :
+                List.of(
+                        "compaction",
+                        "authority",
+                        "counters",
+                        "atomix-gossip",
+                        "guided-vote",
+                        "atomix-raft",
+                        "resolver",
+                        "volumes")) {
+            PageFolder.copy(folder.resolve("reader"), folder.resolve(stage));
+            Map<String, String> own = new HashMap<>(environment);
+            own.put("PROGLOG_LEARN", folder.resolve(stage).toString());
+
+            Outcome outcome =
+                    Outcome.of(
+                            folder, own, List.of(root.resolve("learn").toString(), "check", stage));
+
+            assertThat(outcome.printed()).contains("new to your project", "FAILED");
+            assertThat(outcome.exitCode()).as(outcome.printed()).isEqualTo(1);
+        }
     }
 
     // Returns what the last check said.

@@ -54,6 +54,24 @@ final class MapTest {
     }
 
     @Test
+    void hasTheWordsOfTheReadmesTable() {
+        String readme = Chapter.read(ROOT.resolve("README.md"));
+        for (Chapter chapter : course.chapters()) {
+            assertThat(readme)
+                    .contains(
+                            "| %s | [%s](%s/README.md) |"
+                                    .formatted(chapter.number(), chapter.title(), chapter.name()));
+        }
+    }
+
+    @Test
+    void findsEachStageByItsName() {
+        StageNames names = new StageNames(map.stages());
+
+        assertThat(map.stages()).allMatch(stage -> names.required(stage.shortName()).equals(stage));
+    }
+
+    @Test
     void isWhatThePicturesShow() {
         ProjectFiles drawn = ProjectFiles.NONE.with("docs/map.svg", MapPicture.of(map));
         for (Chapter chapter : course.chapters()) {

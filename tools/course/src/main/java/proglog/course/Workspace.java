@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import proglog.raft.Raft;
 import proglog.raft.Scenes;
 
 /// What a check can know of the reader's project and machine.
@@ -40,7 +41,8 @@ public final class Workspace {
 
     /// Whether the reader's Raft is the one written from an empty class, as `./learn` has told this
     /// process. A program passes the system property `proglog.course.road` on to its own processes.
-    /// Maven and IDEs do not set it; there guided Raft counts if it is complete.
+    /// Maven and IDEs do not set it; there guided Raft counts if the project has it, and it is
+    /// complete.
     public static boolean isOnSecondRoad() {
         return switch (System.getProperty("proglog.course.road", "")) {
             case "first" -> false;
@@ -51,7 +53,15 @@ public final class Workspace {
 
     private static final class GuidedRaft {
 
-        static final boolean IS_WRITTEN = playsItsLastScene();
+        static final boolean IS_WRITTEN = !isTheLibrarys() && playsItsLastScene();
+
+        // For Maven and IDEs the course is one jar, which has a complete Raft of the same name.
+        private static boolean isTheLibrarys() {
+            return Raft.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .equals(Workspace.class.getProtectionDomain().getCodeSource());
+        }
 
         private static boolean playsItsLastScene() {
             try {

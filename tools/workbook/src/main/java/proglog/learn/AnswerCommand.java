@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// `./learn solution 3b` and `solution 3`: where the model answer is; with `--take` it replaces the
-/// stage's files in the reader's project.
+/// `./learn solution power-cut` and `solution 3`: where the model answer is; with `--take` it
+/// replaces the stage's files in the reader's project.
 record AnswerCommand(Project project, PrintStream out) {
 
     /// Prints what one stage changes; for several, says where their chapters' answers are.
@@ -38,7 +38,7 @@ record AnswerCommand(Project project, PrintStream out) {
         } else {
             Path folder = answers.folder(stage);
             List<Stage> earlier =
-                    Stage.of(chapter).stream()
+                    chapter.stages().stream()
                             .takeWhile(other ->
                                     !other.sharesFilesWith(stage)
                                             || !answers.folder(other).equals(folder))
@@ -59,9 +59,11 @@ record AnswerCommand(Project project, PrintStream out) {
 
     /// The answers of `stages` in the place of the files that they are written in.
     int take(List<Stage> stages) {
-        new ProjectUpdate(project.required(), out).prepareForAnAnswer();
+        new ProjectUpdate(project.required(), out).include(stages);
         ProjectFiles own = project.files();
-        ProjectFiles answered = project.answers().with(own, stages).with(borrowed(own, stages));
+        ProjectFiles answered =
+                Answers.withoutAnEarlyPod(project.answers().with(own, stages))
+                        .with(borrowed(own, stages));
         for (Stage stage : stages) {
             if (stage.task().isPresent()) {
                 Exercise exercise = stage.chapter().exercise(stage.task().get());
@@ -97,13 +99,21 @@ record AnswerCommand(Project project, PrintStream out) {
                         .toList();
         List<Chapter> replaced =
                 taken.stream().filter(owners::contains).map(Stage::chapter).toList();
-        return owners.stream()
-                .filter(stage -> !replaced.contains(stage.chapter()))
-                .filter(stage ->
-                        taken.stream().anyMatch(one -> one.chapter().equals(stage.chapter())))
-                .map(stage -> own.named(answers.isWrittenIn(stage)))
-                .reduce(ProjectFiles.NONE, ProjectFiles::with)
-                .unlike(answers.starter());
+        ProjectFiles written =
+                owners.stream()
+                        .filter(stage -> !replaced.contains(stage.chapter()))
+                        .filter(stage ->
+                                taken.stream()
+                                        .anyMatch(one -> one.chapter().equals(stage.chapter())))
+                        .map(stage -> own.named(answers.isWrittenIn(stage)))
+                        .reduce(ProjectFiles.NONE, ProjectFiles::with)
+                        .unlike(answers.starter());
+        // The starter of an earlier version differs from today's, and names its stage by the code.
+        return written.unlike(
+                written.having("UnsupportedOperationException(\"stage 10a\")")
+                        .named(name ->
+                                taken.stream()
+                                        .anyMatch(one -> answers.isWrittenIn(one).test(name))));
     }
 
     // The answer of a stage also answers the earlier stages in the same files.

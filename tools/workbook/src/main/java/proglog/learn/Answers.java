@@ -29,13 +29,37 @@ record Answers(Course course) {
         return course.root().resolve("tools/course/starter");
     }
 
-    /// All sources of a new project.
+    /// The sources of a new project that holds only `stages`.
+    ProjectFiles starterOf(List<Stage> stages) {
+        List<Stage> others =
+                course.stages().stream().filter(stage -> !stages.contains(stage)).toList();
+        Predicate<String> isOfOthers = isWrittenInAny(others).and(isWrittenInAny(stages).negate());
+        return withoutAnEarlyPod(
+                starter()
+                        .named(isOfOthers.negate())
+                        .named(name -> !isOfOthers.test(name.replace(ProjectFiles.TESTS, JAVA)))
+                        .named(name -> others.stream().noneMatch(stage -> stage.isTestedIn(name))));
+    }
+
+    private Predicate<String> isWrittenInAny(List<Stage> stages) {
+        return stages.stream().map(this::isWrittenIn).reduce(_ -> false, Predicate::or);
+    }
+
+    /// `Pod` is given with the main road's package, but compiles only with the full road's classes.
+    static ProjectFiles withoutAnEarlyPod(ProjectFiles files) {
+        String node = JAVA + "mylog/node/";
+        return files.texts().containsKey(node + "SecureNode.java")
+                ? files
+                : files.named(name -> !name.equals(node + "Pod.java"));
+    }
+
+    /// The starters and tests of all stages.
     ProjectFiles starter() {
         ProjectFiles starter =
                 ProjectFiles.read(starterFolder().resolve("src"), "src/")
                         .with(ProjectFiles.readAll(starterFolder().resolve(FILES), ""));
         for (Chapter chapter : course.chapters()) {
-            List<Stage> stages = Stage.of(chapter);
+            List<Stage> stages = chapter.stages();
             starter = starter.with(raft(chapter, stages)).with(raftTests(chapter, stages));
         }
         return starter;
@@ -61,7 +85,7 @@ record Answers(Course course) {
 
     /// The files of the chapter's Raft, with the tasks of these stages blank.
     ProjectFiles raft(Chapter chapter, List<Stage> blank) {
-        if (Stage.of(chapter).stream().allMatch(stage -> stage.task().isEmpty())) {
+        if (chapter.stages().stream().allMatch(stage -> stage.task().isEmpty())) {
             return ProjectFiles.NONE;
         }
         Set<TaskId> tasks =
@@ -83,7 +107,7 @@ record Answers(Course course) {
     String packageFolder(Chapter chapter) {
         Path answer = chapter.folder().resolve("answer");
         List<String> taken =
-                Stage.of(chapter).stream().flatMap(stage -> stage.writes().stream()).toList();
+                chapter.stages().stream().flatMap(stage -> stage.writes().stream()).toList();
         return Chapter.javaFiles(answer.resolve("mylog")).stream()
                 .filter(file -> file.endsWith("Main.java"))
                 .map(file -> JAVA + Chapter.name(answer, file).replaceFirst("[^/]+$", ""))
@@ -106,8 +130,7 @@ record Answers(Course course) {
 
     /// Where the reader writes for `stage`. A chapter with a proto file begins with that file.
     List<String> shownPlaces(Stage stage) {
-        boolean isProto =
-                hasProto(stage.chapter()) && Stage.of(stage.chapter()).indexOf(stage) == 0;
+        boolean isProto = hasProto(stage.chapter()) && stage.chapter().stages().indexOf(stage) == 0;
         return isProto ? List.of(PROTO + "log.proto") : places(stage);
     }
 
@@ -125,7 +148,7 @@ record Answers(Course course) {
         boolean hasProto = hasProto(stage.chapter());
         String folder = packageFolder(stage.chapter());
         List<String> ofOthers =
-                Stage.of(stage.chapter()).stream()
+                stage.chapter().stages().stream()
                         .flatMap(other -> other.writes().stream())
                         .filter(place -> !place.startsWith(SHARED))
                         .map(place -> inProject(place, folder))
@@ -144,7 +167,7 @@ record Answers(Course course) {
         List<String> later = new ArrayList<>();
         for (Chapter other : course.chapters()) {
             if (other.number() > chapter.number()) {
-                Stage.of(other).forEach(stage -> later.addAll(places(stage)));
+                other.stages().forEach(stage -> later.addAll(places(stage)));
                 later.addAll(hasProto(other) ? List.of(PROTO) : List.of());
             }
         }
@@ -170,7 +193,7 @@ record Answers(Course course) {
 
     /// The folder with the answer of `stage`: its own, or that of the next stage in the same files.
     Path folder(Stage stage) {
-        return Stage.of(stage.chapter()).stream()
+        return stage.chapter().stages().stream()
                 .dropWhile(other -> !other.equals(stage))
                 .filter(stage::sharesFilesWith)
                 .flatMap(later -> ownFolder(later).stream())

@@ -12,15 +12,46 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A chapter: the reference, and the place of the reader's own classes. Immutable.
-///
-/// @param folder the chapter's, in the project
-/// @param desk the folder that `mine` is in
-record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter> {
+/// A chapter: the reference, and the place of the reader's own classes. It reads its lessons once.
+/// For many threads.
+final class Chapter implements Comparable<Chapter> {
 
     private static final String RUNS_THE_BROKER = "ch10-deploy";
     private static final String TESTS = "src/test/java";
     private static final String TASK = "@Task(";
+
+    private final int number;
+    private final Path folder;
+    private final Path desk;
+    private List<Stage> stages = List.of();
+
+    /// @param folder the chapter's, in the project
+    /// @param desk the folder that `mine` is in
+    Chapter(int number, Path folder, Path desk) {
+        this.number = number;
+        this.folder = folder;
+        this.desk = desk;
+    }
+
+    int number() {
+        return number;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    Path desk() {
+        return desk;
+    }
+
+    /// Its stages in order.
+    synchronized List<Stage> stages() {
+        if (stages.isEmpty()) {
+            stages = Stage.read(this);
+        }
+        return stages;
+    }
 
     /// Its module, `ch03-storage`.
     String name() {
@@ -163,6 +194,16 @@ record Chapter(int number, Path folder, Path desk) implements Comparable<Chapter
         } catch (IOException e) {
             throw new StuckException("cannot read %s: %s".formatted(file, e), e);
         }
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Chapter chapter && folder.equals(chapter.folder);
+    }
+
+    @Override
+    public int hashCode() {
+        return folder.hashCode();
     }
 
     @Override

@@ -34,7 +34,7 @@ record Course(Path root, Path home) {
 
     /// All stages in order.
     List<Stage> stages() {
-        return chapters().stream().flatMap(chapter -> Stage.of(chapter).stream()).toList();
+        return chapters().stream().flatMap(chapter -> chapter.stages().stream()).toList();
     }
 
     private Optional<Chapter> chapter(Path folder) {

@@ -23,7 +23,7 @@ record CourseMap(List<Stage> stages, Map<String, Place> places) {
     private static final Pattern PLACE =
             Pattern.compile(
                     "(\\w+) +([a-z][a-z0-9-]*) +(\\d+)(?: +needs((?: +\\d\\w+)+))?(?: +from"
-                        + " +(\\w+))?");
+                            + " +(\\w+))?");
 
     /// One line of the map.
     ///
@@ -102,6 +102,18 @@ record CourseMap(List<Stage> stages, Map<String, Place> places) {
                         .filter(stage -> some.contains(stage) || needed.contains(stage))
                         .toList();
         return more.equals(some) ? more : withNeeds(more);
+    }
+
+    /// The stages of the same way and chapter as `stage`. A project gets them together.
+    List<Stage> stretch(Stage stage) {
+        return on(place(stage).way()).stream()
+                .filter(other -> other.chapter().equals(stage.chapter()))
+                .toList();
+    }
+
+    /// The stage that `stage` was split off.
+    Optional<Stage> origin(Stage stage) {
+        return place(stage).origin().flatMap(this::stage);
     }
 
     /// The estimate for these stages in words: `45 minutes`, `1.5 hours`, `21 hours`.

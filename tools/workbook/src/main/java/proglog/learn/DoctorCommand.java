@@ -32,7 +32,7 @@ record DoctorCommand(Course course, PrintStream out) {
 
     private void buildWhatComesFirst() {
         Chapter first = course.chapters().getFirst();
-        if (Stage.of(first).isEmpty()) {
+        if (first.stages().isEmpty()) {
             new Build(course.root(), out).ensure(first);
         } else {
             CourseLibrary.build(course.root(), out);

@@ -25,23 +25,25 @@ public final class Main {
 
             Usage: ./learn <command>
 
-              (nothing)            show your place on the road, and your next step
-              doctor               check this machine's prerequisites, and build the course once
-              status               show the map: the roads, the side trips, and your progress
-              road main|full       choose the main road (the default) or the full road
+              (nothing)              show your place on the road, and your next step
+              doctor                 check this machine's prerequisites, and build the course once
+              status                 show the map: all stages by name, and your progress
+              road main|full         choose the main road (the default), or add the full road
 
-            Your own project, in stages called 3a, 3b, ...
-              new [directory]      create the project, by default in my-proglog
-              update               add the stages that are newer than your project; your files stay
-              check [3b]           test your next stages, one stage (3b) or one chapter (3)
-              check 3b --debug     test after a debugger attaches on port 5005 (PROGLOG_DEBUG_PORT)
-              run 3 [arguments]    run your code of chapter 3
-              hint 3b [n]          show the next hint, or hint number n
-              solution 3b          show the model answer; --take copies it into your project
-              solution 3 4b --take copy the model answers of chapters and stages, or of `all`
-              exam [--quick]       test your cluster under load and faults, and score it; see --help
-              cluster [command]    run Proglog on your Raft: up (default), status, kill 1, down, ...
+            Your own project, in stages with names such as list, index and elections
+              new [directory]        create the project for your road, by default in my-proglog
+              update                 add the stages that are newer than your project; your files stay
+              start compaction       go to a stage or a side trip, and add its files to your project
+              check [index]          test your next stages, one stage (index) or one chapter (3)
+              check index --debug    test after a debugger attaches on port 5005 (PROGLOG_DEBUG_PORT)
+              run 3 [arguments]      run your code of a chapter (3) or a stage (elections)
+              hint index [n]         show the next hint, or hint number n
+              solution index         show the model answer; --take copies it into your project
+              solution 1 file --take copy the model answers of chapters and stages, or of `all`
+              exam [--quick]         test your cluster under load and faults, and score it; see --help
+              cluster [command]      run Proglog on your Raft: up (default), status, kill 1, down, ...
 
+            The code in the name of a stage's test works like its name: 3f for Stage3fTest.
             Nothing that you wrote is deleted: replaced files are saved in .learn/backups.
             ./learn help tasks lists further exercises, in the production code.
             """;
@@ -66,7 +68,18 @@ public final class Main {
             """;
 
     private static final Set<String> TAKE_A_STAGE =
-            Set.of("check", "run", "hint", "solution", "reset", "prove");
+            Set.of("check", "run", "start", "hint", "solution", "reset", "prove");
+    private static final Set<String> MOVE_THE_READER =
+            Set.of(
+                    "new",
+                    "update",
+                    "road",
+                    "start",
+                    "check",
+                    "carry",
+                    "solution",
+                    "reset",
+                    "break");
 
     private final Course course;
     private final Workbook workbook;
@@ -110,7 +123,18 @@ public final class Main {
         List<String> rest = new ArrayList<>(args.subList(Math.min(1, args.size()), args.size()));
         boolean isDebugged =
                 (command.equals("check") || command.equals("carry")) && rest.remove("--debug");
-        return run(command, withCodes(command, rest), isDebugged);
+        List<String> words = withCodes(command, rest);
+        if (!MOVE_THE_READER.contains(command)) {
+            return run(command, words, isDebugged);
+        }
+        // These share the reader's progress, and the directories of a check.
+        try (Turn _ = Turn.take(course.memory(), "command", out)) {
+            try {
+                return run(command, words, isDebugged);
+            } finally {
+                new TestPlan(project()).refresh();
+            }
+        }
     }
 
     // Puts the codes of stages in the place of their names. The arguments of a program stay.
@@ -145,7 +169,10 @@ public final class Main {
             case "run" -> run(first(rest), rest.subList(1, rest.size()));
             case "help", "--help", "-h" -> usage(rest);
             case "doctor" -> new DoctorCommand(course, out).run();
-            case "start" -> new StartChapterCommand(workbook, out).run(chapter(rest));
+            case "start" ->
+                    isStage(rest)
+                            ? new StageProgress(project(), out).start(stage(rest))
+                            : new StartChapterCommand(workbook, out).run(chapter(rest));
             case "check" -> check(rest, isDebugged);
             case "carry" -> new CheckCommand(workbook, isDebugged, out).carry(chapter(rest));
             case "hint" ->
@@ -240,7 +267,7 @@ public final class Main {
             return tasks.task(exercise(rest));
         }
         Chapter chapter = chapter(rest);
-        if (!isOnStages() || Stage.of(chapter).isEmpty()) {
+        if (!isOnStages() || chapter.stages().isEmpty()) {
             return tasks.chapter(chapter);
         }
         int ofStages = stages(isDebugged).run(chapter);
@@ -271,7 +298,15 @@ public final class Main {
         if (isStage(List.of(name))) {
             return List.of(stage(List.of(name)));
         }
-        return name.equals("all") ? project().stages() : Stage.of(course.chapter(name));
+        if (name.equals("all")) {
+            return project().stages();
+        }
+        Chapter chapter = course.chapter(name);
+        Route route = project().route();
+        List<Stage> usual = route.road().of(chapter);
+        return chapter.stages().stream()
+                .filter(stage -> usual.contains(stage) || !route.isMissing(stage))
+                .toList();
     }
 
     // Raft can be written in the project or in ch08-consensus/mine. Either name means the place

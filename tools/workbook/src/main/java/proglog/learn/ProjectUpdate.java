@@ -9,8 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Adds to a reader's project the files that it lacks, such as those of stages that are newer than
-/// the project. It changes no line that the reader wrote, and what was green stays green.
+/// Adds to a reader's project the files that it lacks, for its road, for a side trip, or for stages
+/// that are newer than the project. It changes no line that the reader wrote, and what was green
+/// stays green.
 record ProjectUpdate(Project project, PrintStream out) {
 
     private static final List<String> WRAPPER =
@@ -23,38 +24,84 @@ record ProjectUpdate(Project project, PrintStream out) {
             "<argLine>--enable-native-access=ALL-UNNAMED"
                     + " --sun-misc-unsafe-memory-access=allow</argLine>";
 
-    /// Writes all files of a new project.
+    /// Writes the files of the chosen road.
     void create() {
-        add(project.answers().starter().named(this::isMissing));
+        add(project.answers().starterOf(wanted(project.route(), List.of())).named(this::isMissing));
     }
 
-    /// Updates a project that lacks a stage, because an answer may use any starter.
+    /// Updates a project that lacks a stage of its road, because an answer may use any starter.
     void prepareForAnAnswer() {
-        if (!project.missingStages().isEmpty()) {
-            update();
+        include(List.of());
+    }
+
+    /// Updates a project that lacks one of `stages`, or a stage of its road. This comes before a
+    /// check: the checks of a stage that was split no longer cover the new stages.
+    void include(List<Stage> stages) {
+        Route route = project.route();
+        if (wanted(route, stages).stream().anyMatch(route::isMissing)) {
+            update(stages);
         }
     }
 
     /// Brings a project that exists up to date, and says what it has added.
     void update() {
-        Route before = project.route();
-        List<Stage> green = before.stagesIn(Route.State.GREEN);
-        List<Stage> newer = project.missingStages();
-        ProjectFiles starter = project.answers().starter();
-        newer.stream()
-                .filter(stage -> before.map().place(stage).origin().isEmpty())
-                .forEach(stage -> warnOfTakenNames(stage, newer, starter));
-        List<String> added = add(starter.named(name -> isMissing(name) && isWanted(name, newer)));
-        Route after = project.route();
-        green.forEach(stage -> after.remember(stage, Route.State.GREEN));
+        update(List.of());
+    }
+
+    private void update(List<Stage> more) {
+        try (Turn _ = Turn.take(project.scratch(), "update", out)) {
+            Route before = project.route();
+            List<Stage> green = before.stagesIn(Route.State.GREEN);
+            List<Stage> wanted = wanted(before, more);
+            List<Stage> newer = wanted.stream().filter(before::isMissing).toList();
+            ProjectFiles starter = project.answers().starterOf(wanted);
+            newer.stream()
+                    .filter(stage -> before.map().origin(stage).isEmpty())
+                    .forEach(stage -> warnOfTakenNames(stage, newer, starter));
+            newer.forEach(before::inherit);
+            List<String> added =
+                    add(starter.named(name -> isMissing(name) && isWanted(name, newer)));
+            Route after = project.route();
+            green.forEach(stage -> after.remember(stage, Route.State.GREEN));
+            report(added, newer);
+            addFlags();
+        }
+    }
+
+    private void report(List<String> added, List<Stage> newer) {
         out.printf(
                 "%s is your project; files that were missing: %s%n",
                 project.shown(project.folder()), added.size());
-        added.forEach(name -> out.printf("  added %s%n", name));
+        added.stream()
+                .filter(name -> newer.stream().noneMatch(stage -> stage.isTestedIn(name)))
+                .forEach(name -> out.printf("  added %s%n", name));
         if (!newer.isEmpty()) {
             out.printf("new to your project: stage %s%n", Stage.names(newer));
         }
-        addFlags();
+    }
+
+    // The road, what the project has, and `more`.
+    private static List<Stage> wanted(Route route, List<Stage> more) {
+        CourseMap map = route.map();
+        List<Stage> road = route.road().stages();
+        return completed(
+                map,
+                map.stages().stream()
+                        .filter(stage ->
+                                road.contains(stage)
+                                        || more.contains(stage)
+                                        || !route.isMissing(stage))
+                        .toList());
+    }
+
+    private static List<Stage> completed(CourseMap map, List<Stage> some) {
+        List<Stage> more =
+                map.withNeeds(
+                        some.stream()
+                                .flatMap(stage -> map.stretch(stage).stream())
+                                .distinct()
+                                .toList());
+        return more.equals(some) ? more : completed(map, more);
     }
 
     private boolean isMissing(String name) {
@@ -74,7 +121,7 @@ record ProjectUpdate(Project project, PrintStream out) {
     // that was split off another.
     private void warnOfTakenNames(Stage stage, List<Stage> newer, ProjectFiles starter) {
         List<Stage> sharing =
-                Stage.of(stage.chapter()).stream().filter(stage::sharesFilesWith).toList();
+                stage.chapter().stages().stream().filter(stage::sharesFilesWith).toList();
         if (stage.writes().isEmpty()
                 || !sharing.getFirst().equals(stage)
                 || !newer.containsAll(sharing)) {
@@ -93,6 +140,7 @@ record ProjectUpdate(Project project, PrintStream out) {
 
     private List<String> add(ProjectFiles sources) {
         sources.writeTo(project.folder());
+        new TestPlan(project).create();
         List<String> added = new ArrayList<>(sources.texts().keySet());
         added.addAll(copy(WRAPPER, project.root()));
         added.addAll(copy(GIVEN, project.answers().starterFolder()));

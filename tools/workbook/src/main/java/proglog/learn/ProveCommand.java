@@ -20,7 +20,7 @@ record ProveCommand(Course course, PrintStream out) {
                         : chapters.stream().map(course::chapter).toList();
         boolean isProven = true;
         for (Chapter chapter : asked) {
-            List<Stage> stages = Stage.of(chapter);
+            List<Stage> stages = chapter.stages();
             isProven &= stages.isEmpty() || stages(chapter, stages);
             new Build(course.root(), out).ensure(chapter);
             List<String> problems = Proof.of(course.root(), chapter.number());

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /// The road that the reader has chosen, and the reader's place on it. For one thread only.
 ///
 /// The place is the stage of the road that was checked last, so a skipped stage stays behind the
-/// reader. A check of any other stage begins a detour, which lasts until its stages are green or
-/// the reader checks a stage of the road again.
+/// reader once they are in a later chapter. A check of any other stage begins a detour, which lasts
+/// until its stages are green or the reader checks a stage of the road again.
 record Road(Route route, Progress progress) {
 
     private static final String CHOSEN = "road";
@@ -75,7 +75,7 @@ record Road(Route route, Progress progress) {
     /// The stages that `./learn check 3` checks: those on the road or, if the road leaves the
     /// chapter out, on the full road; and any other that the reader has begun.
     List<Stage> of(Chapter chapter) {
-        List<Stage> all = Stage.of(chapter);
+        List<Stage> all = chapter.stages();
         List<Stage> onRoad = stages().stream().filter(all::contains).toList();
         List<Stage> usual = onRoad.isEmpty() ? route.map().on(FULL) : onRoad;
         Optional<Stage> detour = stored(DETOUR);
@@ -114,9 +114,34 @@ record Road(Route route, Progress progress) {
         return progress.get(key).flatMap(route.map()::stage);
     }
 
+    // A stage that was split off the place may stand before it.
     private List<Stage> fromThePlaceOn() {
-        List<Stage> all = route.map().stages();
-        return all.subList(stored(PLACE).map(all::indexOf).orElse(0), all.size());
+        Optional<Stage> place = stored(PLACE);
+        return route.map().stages().stream()
+                .dropWhile(stage ->
+                        place.isPresent()
+                                && !stage.equals(place.get())
+                                && !route.map().origin(stage).equals(place))
+                .toList();
+    }
+
+    /// The open stages that the reader has passed in the present chapter. They come next, unless
+    /// the reader is still at work on the place.
+    List<Stage> overlooked() {
+        return stored(PLACE).filter(place -> !route.isOpen(place)).stream()
+                .flatMap(place ->
+                        skipped().stream().filter(stage -> stage.chapter().equals(place.chapter())))
+                .toList();
+    }
+
+    /// The stages whose code has changed since they were green, but for those whose files the
+    /// reader is still writing: the next green stage checks those again.
+    List<Stage> doubtful() {
+        List<Stage> coming =
+                Stream.of(detour(), overlooked(), ahead()).flatMap(List::stream).toList();
+        return route.stagesIn(Route.State.CHANGED).stream()
+                .filter(stage -> coming.stream().noneMatch(later -> later.buildsOn(stage)))
+                .toList();
     }
 
     /// The open stages of the road, from the reader's place on.
@@ -135,9 +160,7 @@ record Road(Route route, Progress progress) {
     List<Stage> detour() {
         return stored(DETOUR).stream()
                 .flatMap(at ->
-                        route.map().on(route.map().place(at).way()).stream()
-                                .dropWhile(stage -> !stage.equals(at))
-                                .filter(stage -> stage.chapter().equals(at.chapter())))
+                        route.map().stretch(at).stream().dropWhile(stage -> !stage.equals(at)))
                 .filter(stage -> route.isOpen(stage) && !has(stage))
                 .toList();
     }

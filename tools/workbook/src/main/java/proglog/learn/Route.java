@@ -65,20 +65,17 @@ final class Route {
 
     State state(Stage stage) {
         // A project that is older than a split has done the new stage as a part of the old one.
-        Stage checked =
-                map.place(stage)
-                        .origin()
-                        .filter(_ -> missing.contains(stage))
-                        .flatMap(map::stage)
-                        .orElse(stage);
-        return states.computeIfAbsent(checked.id(), _ -> remembered(checked));
+        return map.origin(stage)
+                .filter(_ -> missing.contains(stage))
+                .map(this::state)
+                .orElseGet(() -> states.computeIfAbsent(stage.id(), _ -> remembered(stage)));
     }
 
     boolean isOpen(Stage stage) {
         return state(stage) == State.OPEN;
     }
 
-    /// Whether the project is older than `stage`, and has not been updated.
+    /// Whether the project lacks `stage`, which is newer than the project or off its road.
     boolean isMissing(Stage stage) {
         return missing.contains(stage);
     }
@@ -100,6 +97,21 @@ final class Route {
             progress.put(
                     (state == State.GREEN ? GREEN : UNCHECKED) + stage.id(), fingerprint(stage));
         }
+    }
+
+    /// Gives a stage that is new to the project what is remembered of the stage that it was split
+    /// off.
+    void inherit(Stage stage) {
+        map.origin(stage)
+                .ifPresent(origin -> {
+                    if (missing.contains(origin)) {
+                        inherit(origin);
+                    }
+                    for (String key : List.of(GREEN, UNCHECKED)) {
+                        progress.get(key + origin.id())
+                                .ifPresent(value -> progress.put(key + stage.id(), value));
+                    }
+                });
     }
 
     // Before a split, the fingerprint covered the files of the stages that were split off, too.

@@ -17,11 +17,13 @@ record RunCommand(Project project, PrintStream out) {
 
     int run(Chapter chapter, List<String> arguments) {
         List<Stage> stages = project.route().road().of(chapter);
+        include(stages);
         return run(stages, project.answers().packageFolder(chapter), arguments);
     }
 
     /// The `Main` of the stage's package, if it has a package of its own; else the chapter's.
     int run(Stage stage, List<String> arguments) {
+        include(List.of(stage));
         String folder =
                 stage.writes().stream()
                         .filter(place -> Files.exists(project.folder().resolve(place, "Main.java")))
@@ -32,6 +34,13 @@ record RunCommand(Project project, PrintStream out) {
             words.addFirst(stage.shortName());
         }
         return run(List.of(stage), folder, words);
+    }
+
+    private void include(List<Stage> stages) {
+        if (project.missingStages().containsAll(stages)) {
+            new ProjectUpdate(project, out).include(stages);
+            new TestPlan(project).refresh();
+        }
     }
 
     private int run(List<Stage> stages, String folder, List<String> arguments) {
@@ -62,7 +71,10 @@ record RunCommand(Project project, PrintStream out) {
     }
 
     private int start(List<String> java) throws IOException {
-        Path words = Files.writeString(project.scratch().resolve("run.arguments"), quoted(java));
+        Path words =
+                Files.writeString(
+                        Files.createTempFile(project.scratch(), "run.", ""), quoted(java));
+        words.toFile().deleteOnExit();
         Process program =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

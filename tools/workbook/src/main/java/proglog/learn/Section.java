@@ -22,7 +22,7 @@ record Section(String title, String page, String place) {
 
     static Section of(Chapter chapter, TaskId task) {
         Stream<Section> ofStages =
-                Stage.of(chapter).stream()
+                chapter.stages().stream()
                         .filter(stage -> stage.task().equals(Optional.of(task)))
                         .map(Stage::section);
         Stream<Section> ofPages =

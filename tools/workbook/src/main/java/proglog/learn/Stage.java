@@ -47,7 +47,7 @@ record Stage(
 
     /// The stages of `chapter` in the order of the map. Guided Raft comes first, because it can
     /// take the place of the other Raft.
-    static List<Stage> of(Chapter chapter) {
+    static List<Stage> read(Chapter chapter) {
         Map<String, MatchResult> headings = new HashMap<>();
         Map<String, String> pages = new HashMap<>();
         for (String page : chapter.pages()) {
@@ -110,7 +110,7 @@ record Stage(
             return new StageNames(course.stages()).required(called);
         }
         String id = parts.group(1) + parts.group(2).toLowerCase(Locale.ROOT);
-        List<Stage> all = of(course.chapter(parts.group(1)));
+        List<Stage> all = course.chapter(parts.group(1)).stages();
         return all.stream()
                 .filter(stage -> stage.id().equals(id))
                 .findFirst()
@@ -157,9 +157,16 @@ record Stage(
                 && (writes.equals(other.writes) || !Collections.disjoint(writes, other.writes));
     }
 
+    /// Whether this stage goes on in the files of the earlier stage `other`.
+    boolean buildsOn(Stage other) {
+        return chapter.equals(other.chapter)
+                && sharesFilesWith(other)
+                && chapter.stages().indexOf(other) < chapter.stages().indexOf(this);
+    }
+
     /// The earlier stages that the model answer of this stage answers too.
     List<Stage> earlierInItsFiles() {
-        return of(chapter).stream()
+        return chapter.stages().stream()
                 .takeWhile(other -> !other.equals(this))
                 .filter(other -> task.isEmpty() && other.task.isEmpty())
                 .filter(other ->
@@ -189,6 +196,11 @@ record Stage(
     /// The simple name of its test class.
     String test() {
         return "Stage" + id + "Test";
+    }
+
+    /// Whether a file of a project, by its name, is its test class.
+    boolean isTestedIn(String file) {
+        return file.endsWith("/" + test() + ".java");
     }
 
     @Override

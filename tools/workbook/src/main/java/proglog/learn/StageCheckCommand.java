@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `./learn check`, `check 3` and `check 3b`: the tests of stages on the reader's project, in order
-/// and up to the first failure. A stage that this machine cannot check ends it with exit code 2.
+/// `./learn check`, `check 3` and `check power-cut`: the tests of stages on the reader's project,
+/// in order and up to the first failure. A stage that this machine cannot check ends it with exit
+/// code 2.
 ///
 /// @param isDebugged whether the tests wait for a debugger
 record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
@@ -25,6 +26,7 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         List<Stage> due =
                 Stream.of(
                                 road.detour(),
+                                road.overlooked(),
                                 road.ahead(),
                                 changed,
                                 road.skipped(),
@@ -37,15 +39,15 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         }
         Stage first = due.getFirst();
         List<Stage> stages =
-                Stage.of(first.chapter()).stream()
+                first.chapter().stages().stream()
                         .filter(stage ->
                                 due.contains(stage) || (road.has(first) && changed.contains(stage)))
                         .toList();
-        return run(stages, stages.getLast());
+        return run(stages, List.of());
     }
 
-    /// One stage. The road's last stage in a chapter is followed by those whose code has changed
-    /// since they were green, so that the chapter is known to be whole.
+    /// One stage. If it is green, the earlier stages whose code has changed follow: those in its
+    /// files, and after the road's last stage in a chapter all of that chapter.
     int run(Stage stage) {
         Route route = project.route();
         Road road = route.road();
@@ -53,30 +55,48 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         List<Stage> all = road.of(stage.chapter());
         boolean isLast =
                 all.stream().dropWhile(other -> !other.equals(stage)).skip(1).noneMatch(road::has);
-        Stream<Stage> changed =
+        List<Stage> changed =
                 all.stream()
-                        .filter(other -> isLast && road.has(stage) && !other.equals(stage))
-                        .filter(other -> route.state(other) == Route.State.CHANGED);
-        return run(Stream.concat(Stream.of(stage), changed).toList(), stage);
+                        .filter(other -> stage.buildsOn(other) || (isLast && road.has(stage)))
+                        .filter(other ->
+                                !other.equals(stage) && route.state(other) == Route.State.CHANGED)
+                        .toList();
+        return run(List.of(stage), changed);
     }
 
     int run(Chapter chapter) {
-        List<Stage> stages = project.route().road().of(chapter);
-        return run(stages, stages.getLast());
+        return run(project.route().road().of(chapter), List.of());
     }
 
-    private int run(List<Stage> stages, Stage last) {
-        addSplitOffStages(stages);
+    private int run(List<Stage> stages, List<Stage> again) {
+        new ProjectUpdate(project, out).include(stages);
         Route route = project.route();
         Road road = route.road();
         road.stopAt(stages.stream().filter(road::has).findFirst().orElse(stages.getFirst()));
+        int exitCode = check(stages, route);
+        if (exitCode == 0 && !again.isEmpty()) {
+            out.printf("checking that your changes have not broken %s ...%n", Stage.names(again));
+            exitCode = check(again, route);
+        }
+        if (exitCode == 1) {
+            return exitCode;
+        }
+        stages.stream().filter(road::has).forEach(road::passBy);
+        if (exitCode == 0) {
+            out.printf("see it run: %s%n", stages.getLast().demo());
+        }
+        new StageProgress(project, out).after(stages.getLast());
+        return exitCode;
+    }
+
+    private int check(List<Stage> stages, Route route) {
         TestProcess.Outcome outcome = outcome(stages, route);
         boolean isChecked = true;
         for (Stage stage : stages) {
             Findings findings = new Findings(stage, outcome);
             route.remember(stage, findings.state());
             if (findings.state() == Route.State.OPEN) {
-                road.stopAt(stage);
+                route.road().stopAt(stage);
                 out.printf("%s: %s%n", stage.name(), stage.section().title());
                 findings.explanation().forEach(out::println);
                 outcome.printedIn()
@@ -93,34 +113,10 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                             : "not checked: " + title);
             findings.remarks().forEach(out::println);
         }
-        stages.stream().filter(road::has).forEach(road::passBy);
-        if (isChecked) {
-            out.printf("see it run: %s%n", last.demo());
-        }
-        new StageProgress(project, out).after(last);
         return isChecked ? 0 : 2;
     }
 
-    // The checks of a stage that was split no longer cover the new stages, so its next result must
-    // not count for them.
-    private void addSplitOffStages(List<Stage> stages) {
-        CourseMap map = project.route().map();
-        if (project.missingStages().stream()
-                .flatMap(newer -> map.place(newer).origin().flatMap(map::stage).stream())
-                .anyMatch(stages::contains)) {
-            new ProjectUpdate(project, out).update();
-        }
-    }
-
     private TestProcess.Outcome outcome(List<Stage> stages, Route route) {
-        stages.stream()
-                .filter(project.missingStages()::contains)
-                .findFirst()
-                .ifPresent(stage -> {
-                    throw new StuckException(
-                            "your project has no %s; ./learn update or ./learn new adds what is missing"
-                                    .formatted(stage.test()));
-                });
         CourseLibrary library = project.library(out);
         ClassPath classes;
         try {

@@ -3,6 +3,7 @@ package proglog.learn;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Where the reader is on the chosen road, and the one next step.
@@ -13,6 +14,9 @@ record StageProgress(Project project, PrintStream out) {
 
     private static final String EXAM_LESSON = "ch10-deploy/exam/README.md";
 
+    private static final Pattern LINE = Pattern.compile("(.{1,72})(?: |$)");
+    private static final int MOST_NAMED = 4;
+
     /// `./learn road`, and `./learn road full`, which chooses a road.
     int road(Optional<String> choice) {
         if (choice.isPresent()) {
@@ -22,8 +26,18 @@ record StageProgress(Project project, PrintStream out) {
                         "there is no road '%s'; there are main and full".formatted(choice.get()));
             }
             project.route().road().choose(name);
+            if (project.exists()) {
+                new ProjectUpdate(project, out).include(List.of());
+            }
         }
         return status();
+    }
+
+    /// `./learn start compaction`: adds the stage's files to the project, and goes there.
+    int start(Stage stage) {
+        new ProjectUpdate(project.required(), out).include(List.of(stage));
+        project.route().road().goTo(stage);
+        return next();
     }
 
     /// The whole map: the road by chapters, and what lies beside it.
@@ -34,24 +48,27 @@ record StageProgress(Project project, PrintStream out) {
         List<Stage> stages = road.stages();
         out.printf("the %s%n", road.name());
         for (Chapter chapter : stages.stream().map(Stage::chapter).distinct().toList()) {
-            row(route, chapter.name(), of(chapter, stages));
+            row(route, "%2s %s".formatted(chapter.number(), chapter.title()), of(chapter, stages));
         }
         if (road.name().equals(CourseMap.MAIN) && !map.on(CourseMap.FULL).isEmpty()) {
             List<Stage> more = map.on(CourseMap.FULL);
             out.println("what the full road adds (./learn road full)");
             for (Chapter chapter : more.stream().map(Stage::chapter).distinct().toList()) {
-                row(route, chapter.name(), of(chapter, more));
+                row(
+                        route,
+                        "%2s %s".formatted(chapter.number(), chapter.title()),
+                        of(chapter, more));
             }
         }
-        out.println("side trips (./learn help tasks has more)");
+        out.println("side trips (./learn start <stage>; ./learn help tasks has more)");
         for (String trip : map.sideTrips()) {
             if (stages.containsAll(map.on(trip))) { // guided Raft has taken the other's place
                 row(
                         route,
-                        "your own Raft",
+                        "   your own Raft",
                         map.stages().stream().filter(Stage::isOfOwnRaft).toList());
             } else {
-                row(route, trip, map.on(trip));
+                row(route, "   " + trip, map.on(trip));
             }
         }
         out.println("# green   ? was green, and the code has changed   ! not checked   . to do");
@@ -66,8 +83,11 @@ record StageProgress(Project project, PrintStream out) {
     private void row(Route route, String name, List<Stage> stages) {
         if (!stages.isEmpty()) {
             out.printf(
-                    "  %-24s %-15s %11s  %s%n",
-                    name, "[" + bar(route, stages) + "]", route.map().time(stages), names(stages));
+                    "%-38s %-18s %11s%n",
+                    name, "[" + bar(route, stages) + "]", route.map().time(stages));
+            LINE.matcher(Stage.names(stages))
+                    .results()
+                    .forEach(line -> out.println("     " + line.group(1)));
         }
     }
 
@@ -76,11 +96,12 @@ record StageProgress(Project project, PrintStream out) {
     }
 
     private static String bar(Route route, List<Stage> stages) {
+        List<Stage> doubtful = route.road().doubtful();
         return stages.stream()
                 .map(stage ->
                         switch (route.state(stage)) {
                             case GREEN -> "#";
-                            case CHANGED -> "?";
+                            case CHANGED -> doubtful.contains(stage) ? "?" : "#";
                             case UNCHECKED -> "!";
                             case OPEN -> ".";
                         })
@@ -104,6 +125,11 @@ record StageProgress(Project project, PrintStream out) {
                             ? "road " + road.name().replace(" road", "")
                             : "check " + ahead.getFirst().shortName();
             out.printf("  ./learn %s returns to the %s%n", back, road.name());
+        } else if (!road.overlooked().isEmpty()) {
+            announce(route, road.overlooked().getFirst());
+            out.printf(
+                    "  to skip it, go on with ./learn %s%n",
+                    ahead.isEmpty() ? "exam" : "start " + ahead.getFirst().shortName());
         } else if (!ahead.isEmpty()) {
             announce(route, ahead.getFirst());
         } else {
@@ -128,19 +154,30 @@ record StageProgress(Project project, PrintStream out) {
                 stages.size(),
                 open.isEmpty() ? "" : ", about %s to go".formatted(route.map().time(open)),
                 bars);
-        if (bars.contains("?")) {
-            out.println(
-                    "  ? was green before your latest changes, and is checked again with the"
-                            + " chapter's last stage");
+        road.doubtful().stream()
+                .filter(road::has)
+                .map(stage -> stage.chapter().number())
+                .distinct()
+                .forEach(number ->
+                        out.printf(
+                                "  ? has changed since it was green: ./learn check %s%n", number));
+        List<Stage> skipped = road.skipped();
+        if (!skipped.isEmpty()) {
+            out.printf(
+                    "  behind you, and not green yet: %s%s%n",
+                    Stage.names(skipped.stream().limit(MOST_NAMED).toList()),
+                    skipped.size() > MOST_NAMED
+                            ? " and %s more".formatted(skipped.size() - MOST_NAMED)
+                            : "");
         }
-    }
-
-    private void atTheEnd(Route route, Road road) {
         for (Stage stage : route.stagesIn(Route.State.UNCHECKED)) {
             out.printf(
                     "not checked yet: %s; ./learn check %s%n",
                     stage.section().place(), stage.shortName());
         }
+    }
+
+    private void atTheEnd(Route route, Road road) {
         boolean hasCluster = !route.isOpen(route.map().on(CourseMap.MAIN).getLast());
         if (road.stages().stream().anyMatch(stage -> route.state(stage) == Route.State.CHANGED)) {
             out.println("next: ./learn check, because some code has changed since it was green");
@@ -167,8 +204,7 @@ record StageProgress(Project project, PrintStream out) {
                 boolean beginsHere =
                         route.map().needs(stage).contains(done)
                                 && !route.map().place(done).way().equals(trip);
-                boolean isFirst =
-                        of(stage.chapter(), route.map().on(trip)).getFirst().equals(stage);
+                boolean isFirst = route.map().stretch(stage).getFirst().equals(stage);
                 if (beginsHere && isFirst && route.isOpen(stage) && !road.has(stage)) {
                     out.printf(
                             "side trip: %s, %s, in %s%n",
@@ -191,7 +227,7 @@ record StageProgress(Project project, PrintStream out) {
         out.printf(
                 "next: %s, %s (about %s)%n",
                 stage.name(), stage.section().title(), route.map().time(List.of(stage)));
-        if (Stage.of(stage.chapter()).stream().anyMatch(route::isMissing)) {
+        if (route.map().stretch(stage).stream().anyMatch(route::isMissing)) {
             out.println(
                     "  first  ./learn update, which adds this chapter's new files to your project");
         }

@@ -44,7 +44,7 @@ public final class StageProof {
     private StageProof(
             Course course, ProjectCompiler compiler, Chapter chapter, boolean isThorough) {
         this.chapter = chapter;
-        this.stages = Stage.of(chapter);
+        this.stages = chapter.stages();
         this.answers = new Answers(course);
         this.library = compiler.library();
         this.compiler = compiler;
@@ -75,7 +75,7 @@ public final class StageProof {
     private static List<String> of(Path root, int number, boolean isThorough) {
         Course course = new Course(root, root);
         Chapter chapter = course.chapter(String.valueOf(number));
-        List<Stage> stages = Stage.of(chapter);
+        List<Stage> stages = chapter.stages();
         return stages.isEmpty()
                 ? List.of(chapter.name() + " has no stages")
                 : of(course, CourseLibrary.build(root, System.out), stages, isThorough);
@@ -183,7 +183,7 @@ public final class StageProof {
 
     private void planEarlier(ProjectFiles answer, int place) {
         Stage stage = stages.get(place);
-        String name = "the answer of " + stage.id();
+        String name = "the answer of " + stage.shortName();
         stages.subList(0, place + 1).stream()
                 .filter(stage::sharesFilesWith)
                 .forEach(done -> expectIfWhole(stage, name, answer, done, Optional.empty()));
@@ -258,7 +258,7 @@ public final class StageProof {
     private Optional<Trial> trial(String name, ProjectFiles files, Stage stage, ClassPath base) {
         String test = answers.test(stage);
         String folder = ProjectFiles.TESTS + test.replaceFirst("\\w+$", "").replace('.', '/');
-        String called = "%s, in stage %s".formatted(name, stage.id());
+        String called = "%s, in stage %s".formatted(name, stage.shortName());
         Path project = compiler.target().resolve("files-" + files.fingerprint());
         if (!Files.exists(project) && !stage.writes().isEmpty()) {
             files.writeTo(project);

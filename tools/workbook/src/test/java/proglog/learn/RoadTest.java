@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,9 +86,75 @@ final class RoadTest {
                 .contains("next: stage machine")
                 .doesNotContain("needs");
 
-        assertThat(check("8h", Route.State.GREEN)).contains("next: ./learn exam");
+        assertThat(check("8h", Route.State.GREEN))
+                .contains("next: stage snapshots", "to skip it, go on with ./learn exam");
+    }
+
+    @Test
+    void namesWhatWasSkippedInAnEarlierChapterAndReturnsToItAfterTheExam() {
+        assertThat(check("8r", Route.State.GREEN))
+                .contains("behind you, and not green yet: sum\n", "next: stage snapshots");
+        assertThat(toy.learn("solution", "snapshots", "machine", "--take"))
+                .contains("next: ./learn exam");
+
         project().workbook().progress().put(StageProgress.EXAM_PASSED, "yes");
-        assertThat(toy.learn()).contains("next: stage snapshots");
+        assertThat(toy.learn()).contains("next: stage sum");
+    }
+
+    @Test
+    void doubtsNoStageWhileTheReaderGoesOnInItsFiles() throws IOException {
+        check("8r", Route.State.GREEN);
+        toy.write(PROJECT + "src/main/java/mylog/raft/MyRaft.java", "more");
+        assertThat(toy.learn()).contains("8[#..]");
+
+        assertThat(check("8w", Route.State.GREEN)).contains("8[?#.]", "./learn check 8\n");
+    }
+
+    @Test
+    void takesANameInAnySpellingAndSuggestsOne() {
+        for (String name : List.of("extra-sum", "Extra_Sum", "extra sum", "3B")) {
+            assertThat(toy.learn("hint", name, "2")).contains("hint 2 of 3 for stage extra-sum");
+        }
+        assertThat(toy.learn("hint", "extra", "sum", "1"))
+                .contains("hint 1 of 3 for stage extra-sum");
+        assertThat(toy.learn("check", "elcetions"))
+                .startsWith("2\n")
+                .contains("did you mean elections?");
+        assertThat(toy.learn("run", "snap")).contains("did you mean snapshots?");
+        assertThat(toy.learn("check", "zebra")).contains("./learn status lists them all");
+    }
+
+    @Test
+    void growsWithTheRoadAndWithASideTrip() throws IOException {
+        Path extra = root.resolve(PROJECT + "src/main/java/mylog/toy/Extra.java");
+        Folders.emptied(root.resolve(PROJECT + "src"));
+        Files.delete(root.resolve(PROJECT + "Dockerfile"));
+        new ProjectUpdate(project(), System.out).create();
+        toy.learn("solution", "3", "--take");
+        assertThat(project().missingStages())
+                .contains(stage("3b"), stage("3c"))
+                .doesNotContain(stage("3a"));
+
+        assertThat(toy.learn("road", "full")).contains("added Dockerfile");
+        assertThat(extra).doesNotExist();
+
+        assertThat(toy.learn("start", "extra-sum")).contains("next: stage extra-sum");
+        assertThat(extra).exists();
+        toy.learn("road", "main");
+        assertThat(toy.read(PROJECT + TestPlan.FILE))
+                .contains(
+                        "behind = Stage3aTest\n", "aside = Stage3cTest Stage3dTest Stage3bTest\n");
+    }
+
+    @Test
+    void keepsAStageBehindTheReaderThatWasSplitOffAChangedOne() throws IOException {
+        check("3c", Route.State.GREEN);
+        toy.write(PROJECT + "Dockerfile", "changed");
+        Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3dTest.java"));
+
+        assertThat(toy.learn("road", "full")).contains("new to your project: stage pods");
+
+        assertThat(project().route().state(stage("3d"))).isEqualTo(Route.State.CHANGED);
     }
 
     @Test
@@ -148,7 +215,7 @@ final class RoadTest {
         project().route().remember(stage("3a"), Route.State.GREEN);
         project().workbook().progress().put("stages.at", "3");
 
-        assertThat(toy.learn()).contains("full road: 1 of 6", "next: stage extra-sum");
+        assertThat(toy.learn()).contains("full road: 1 of 6", "next: stage image");
     }
 
     @Test

@@ -1,0 +1,86 @@
+package proglog.learn;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Tells Maven and IDEs where the reader is, in the project's settings for JUnit. The course's
+/// class `RoadOrder` reads them. A file that the reader has made stays as it is.
+record TestPlan(Project project) {
+
+    static final String FILE = "src/test/resources/junit-platform.properties";
+
+    private static final String KEY = "proglog.stages.";
+    private static final String SETTINGS =
+            """
+            # A run of all tests follows your road, and skips what comes after the first stage that fails.
+            # ./learn rewrites the lines that begin with "proglog.stages.", and keeps all others.
+            junit.jupiter.testclass.order.default = proglog.course.RoadOrder
+            junit.jupiter.extensions.autodetection.enabled = true
+            junit.jupiter.extensions.autodetection.include = proglog.course.RoadOrder
+            """;
+
+    /// Writes the file without any stages, if it is missing.
+    void create() {
+        if (!Files.exists(project.folder().resolve(FILE))) {
+            write(SETTINGS);
+        }
+    }
+
+    /// Lists the stages as they stand now.
+    void refresh() {
+        Path file = project.folder().resolve(FILE);
+        String before = Files.exists(file) ? Chapter.read(file) : "";
+        if (!before.contains(KEY)) {
+            return;
+        }
+        String after =
+                Stream.concat(before.lines().filter(line -> !line.startsWith(KEY)), lines())
+                        .collect(Collectors.joining("\n", "", "\n"));
+        if (!after.equals(before)) {
+            write(after);
+        }
+    }
+
+    private Stream<String> lines() {
+        Route route = project.route();
+        Road road = route.road();
+        List<Stage> ahead = road.ahead();
+        List<Stage> detour = road.detour();
+        List<Stage> others =
+                route.map().stages().stream()
+                        .filter(stage ->
+                                !route.isMissing(stage)
+                                        && !ahead.contains(stage)
+                                        && !detour.contains(stage))
+                        .toList();
+        Predicate<Stage> isBehind = stage -> road.has(stage) || !route.isOpen(stage);
+        return Stream.of(
+                line("behind", others.stream().filter(isBehind)),
+                line("detour", detour.stream()),
+                line("ahead", ahead.stream()),
+                line("aside", others.stream().filter(isBehind.negate())));
+    }
+
+    private static String line(String part, Stream<Stage> stages) {
+        return stages.flatMap(TestPlan::tests)
+                .map(test -> " " + test)
+                .collect(Collectors.joining("", KEY + part + " =", ""));
+    }
+
+    // In some stages the reader writes a test.
+    private static Stream<String> tests(Stage stage) {
+        return Stream.concat(
+                Stream.of(stage.test()),
+                stage.writes().stream()
+                        .filter(place -> place.endsWith("Test.java"))
+                        .map(place -> place.replaceAll(".*/|\\.java", "")));
+    }
+
+    private void write(String text) {
+        ProjectFiles.NONE.with(FILE, text).writeTo(project.folder());
+    }
+}
