@@ -81,6 +81,19 @@ final class WalkTest {
         assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n");
     }
 
+    // The course's jar has a complete Raft, which must not stand in for the reader's.
+    @Test
+    @Timeout(600)
+    void runsTheReadersRaftUnderMaven() throws IOException, InterruptedException {
+        learn("new");
+        learn("solution", "segments", "replicated-log", "--take");
+        List<String> command = List.of("sh", "mvnw", "-B", "test", "-Dtest=Stage8iTest");
+
+        Outcome outcome = Outcome.of(folder.resolve("reader/my-proglog"), environment, command);
+
+        assertThat(outcome.printed()).contains("BUILD FAILURE", "stage elections");
+    }
+
     // A project that lacks a class would end the check with 2, by a compiler error.
     @Test
     @Timeout(600)

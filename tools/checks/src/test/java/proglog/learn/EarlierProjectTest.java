@@ -28,7 +28,7 @@ final class EarlierProjectTest {
     @TempDir private Path reader;
 
     @ParameterizedTest(name = "commit {0}")
-    @CsvSource({"cd478c48, next: stage 3a", "909aef46, next: stage 8w"})
+    @CsvSource({"cd478c48, next: stage file", "909aef46, next: stage snapshots"})
     void getsTheNewStagesAndKeepsEveryLine(String commit, String next) throws IOException {
         Path archive = ARCHIVES.resolve("project-" + commit + ".zip");
         try (FileSystem zip = FileSystems.newFileSystem(archive)) {
@@ -37,18 +37,19 @@ final class EarlierProjectTest {
         Project project =
                 Project.of(new Workbook(new Course(ROOT, reader), InstantSource.system()));
         ProjectFiles before = project.files();
-        List<Stage> newer = project.missingStages();
+        Route route = project.route();
+        List<Stage> newer = route.road().stages().stream().filter(route::isMissing).toList();
+        List<Stage> green = route.stagesIn(Route.State.GREEN);
 
         String said = learn("update");
 
         assertThat(project.files().texts()).containsAllEntriesOf(before.texts());
-        assertThat(project.missingStages()).isEmpty();
-        assertThat(newer).allSatisfy(stage -> assertThat(said).contains(stage.test()));
+        assertThat(newer).noneMatch(project.missingStages()::contains);
+        assertThat(project.route().stagesIn(Route.State.GREEN)).isEqualTo(green);
+        assertThat(newer).allSatisfy(stage -> assertThat(said).contains(stage.shortName()));
         assertThat(said).contains(next);
         assertThat(Files.readString(project.folder().resolve("pom.xml"))).contains("--add-opens");
-        assertThat(learn("status"))
-                .contains("the full road")
-                .containsPattern("ch01-http-log +\\[####");
+        assertThat(learn("status")).contains("the full road").contains(" 1[####]");
         assertThat(learn("update")).contains("files that were missing: 0\n");
 
         Chapter last = project.stages().getLast().chapter();

@@ -54,7 +54,7 @@ final class ExamTest {
     void needsANode() {
         learn(0, "new");
 
-        assertThat(learn(2, "exam")).contains("your node of stages 10a to 10c");
+        assertThat(learn(2, "exam")).contains("your node of chapter 10");
     }
 
     @Test

@@ -100,7 +100,7 @@ record ExamCommand(Project project, PrintStream out) {
                         .having("UnsupportedOperationException(\"stage ");
         if (!unwritten.texts().isEmpty()) {
             throw new StuckException(
-                    "the exam runs your node of stages 10a to 10c; ./learn names your next step");
+                    "the exam runs your node of chapter 10; ./learn names your next step");
         }
     }
 
