@@ -129,7 +129,7 @@ public enum Setting {
     RETAIN_AGE(
             SettingType.TIME, "0s", "delete records that are older than this; 0s means no limit"),
     MAX_LOG_COPIES(
-            SettingType.LIMIT, "256", "maximum number of replicas of named logs on this node"),
+            SettingType.LIMIT, "256", "maximum number of replicas of partitions on this node"),
     DRAIN_DELAY(
             SettingType.TIME,
             "0s",
