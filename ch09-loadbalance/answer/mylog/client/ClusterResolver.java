@@ -102,11 +102,12 @@ public final class ClusterResolver extends NameResolver {
 
     private ResolutionResult result() {
         // After a change of the members, the server that is cut off is the one that differs.
+        List<List<String>> lists = responses.stream().map(ClusterResolver::ids).toList();
         List<Server> servers =
                 Collections.max(
                                 responses,
                                 Comparator.comparingInt(
-                                        one -> Collections.frequency(responses, one)))
+                                        one -> Collections.frequency(lists, ids(one))))
                         .getServersList();
         List<EquivalentAddressGroup> groups =
                 servers.stream()
@@ -115,6 +116,10 @@ public final class ClusterResolver extends NameResolver {
         return ResolutionResult.newBuilder()
                 .setAddressesOrError(StatusOr.fromValue(groups))
                 .build();
+    }
+
+    private static List<String> ids(GetServersResponse response) {
+        return response.getServersList().stream().map(Server::getId).toList();
     }
 
     private long votes(Server candidate) {
