@@ -107,7 +107,7 @@ abstract class DrainChecks extends NodeChecks {
         try {
             List<Future<?>> appends = a.beginManyAppends();
             boolean isAccepted = eventually(() -> cluster.count("proposes") > 0);
-            cluster.require(isAccepted, "An append has not reached Raft.", "Is stage 10a green?");
+            cluster.require(isAccepted, "An append has not reached Raft.", "Is stage node green?");
 
             Future<?> closing = a.beginClose();
             boolean refusesCalls = eventually(() -> Layout.isFree(a.rpcSocket()));
@@ -127,9 +127,52 @@ abstract class DrainChecks extends NodeChecks {
     }
 
     @Test
+    void finishesItsCallsAfterAHandover(@TempDir Path folder) throws Exception {
+        finishesACall(folder, () -> {});
+    }
+
+    @Test
+    void aFollowerFinishesItsCallsToo(@TempDir Path folder) throws Exception {
+        finishesACall(folder, () -> cluster.elect("b"));
+    }
+
+    private void finishesACall(Path folder, Runnable beforeTheStop) throws Exception {
+        String advice = "A node that no longer leads has calls to finish, too. " + DRAIN;
+        WatchedNode a = next(folder);
+        a.allow(Duration.ofHours(1));
+        a.start();
+        cluster.elect("a");
+        cluster.addVoter(next(folder).self());
+        CompletableFuture<Void> commit = a.raft().holdProposals();
+        try {
+            Future<?> append =
+                    LogGrpc.newFutureStub(a.channel()).produce(WatchedNode.request(1, "one"));
+            cluster.require(
+                    eventually(() -> cluster.count("proposes") > 0),
+                    "An append has not reached Raft.",
+                    "Is stage node green?");
+            beforeTheStop.run();
+
+            Future<?> closing = a.beginClose();
+            cluster.require(
+                    eventually(() -> Layout.isFree(a.rpcSocket())),
+                    "The stopping node still accepts calls.",
+                    advice);
+            Deadline.after(Duration.ofMillis(100)).poll(Duration.ofMillis(1), closing::isDone);
+            cluster.step("a learns that the command is committed");
+            commit.complete(null);
+
+            a.await(append, "An append that was under way", advice);
+            a.await(closing, "close", advice);
+        } finally {
+            commit.complete(null);
+        }
+    }
+
+    @Test
     void aConsumerDoesNotHoldItUp(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
-        a.produce(1, "one", "Is stage 10a green?");
+        a.produce(1, "one", "Is stage node green?");
         cluster.step("a consumer reads the record from a stream, and waits for the next");
         var stream =
                 LogGrpc.newBlockingStub(a.channel())

@@ -18,7 +18,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import proglog.course.Story;
 
-/// Stage 10g: the reader's test passes on the reader's image, and fails on two with a [Fault].
+/// Stage container-test: the reader's test passes on the reader's image, and fails on two with a
+/// [Fault].
 @Tag("external")
 public abstract class FailoverChecks {
 

@@ -33,6 +33,7 @@ final class FakeRaft extends StubRaft {
     private volatile CompletableFuture<Void> changeGate = CompletableFuture.completedFuture(null);
     volatile long barrierMillis; // how long a barrier takes
     volatile boolean isLagging; // so that no barrier ends
+    volatile boolean isCutOff; // so that each barrier fails, although it knows a leader
     volatile Runnable beforeChange = () -> {};
     volatile Runnable beforeClose = () -> {};
     private int applied; // how many of the cluster's commands
@@ -94,6 +95,9 @@ final class FakeRaft extends StubRaft {
     public CompletableFuture<Void> barrier() {
         if (cluster.leader().isEmpty()) {
             return CompletableFuture.failedFuture(new LogUnavailableException("no leader"));
+        }
+        if (isCutOff) {
+            return CompletableFuture.failedFuture(new LogUnavailableException("no majority"));
         }
         if (isLagging) {
             return new CompletableFuture<>();

@@ -13,7 +13,8 @@ import proglog.course.SourceOrder;
 import proglog.course.Story;
 import proglog.course.node.Census.Step;
 
-/// Stage 10m: a node that comes back without its disk neither founds a second cluster nor votes.
+/// Stage empty-disks: a node that comes back without its disk neither founds a second cluster nor
+/// votes.
 @TestMethodOrder(SourceOrder.class)
 public abstract class FoundingChecks {
 
@@ -101,6 +102,41 @@ public abstract class FoundingChecks {
         }
         requireStep(
                 "a", Set.of("c"), Optional.of(Set.of("b")), Step.JOIN, "The founder waits for it.");
+    }
+
+    @Test
+    void aLaterNodeKeepsTheSameRules() {
+        requireStep(
+                "d",
+                Set.of(),
+                Optional.of(Set.copyOf(PEERS)),
+                Step.JOIN,
+                "The peers are only the first nodes. If no other may join, the cluster cannot"
+                        + " grow.");
+        requireStep(
+                "d",
+                Set.of(),
+                Optional.of(Set.of("a", "b", "c", "d")),
+                Step.WAIT,
+                "A voter that came later has made promises too, and this disk has lost them.");
+        requireStep(
+                "d",
+                Set.of(),
+                Optional.empty(),
+                Step.WAIT,
+                "Without a response, d cannot know whether it was a voter.");
+        requireStep(
+                "a",
+                Set.of(),
+                Optional.empty(),
+                Step.WAIT,
+                "Without a response, a cannot know whether it was a voter.");
+        requireStep(
+                "b",
+                Set.of(),
+                Optional.of(Set.of("a", "c", "d")),
+                Step.JOIN,
+                "b has been removed. It joins, however many voters there are.");
     }
 
     @Test

@@ -20,7 +20,7 @@ import proglog.course.Client;
 import proglog.course.ClientConfig;
 import proglog.course.Steps;
 
-/// Stage 10f: the reader's image keeps its log on a volume, is not root, and drains on SIGTERM.
+/// Stage image: the reader's image keeps its log on a volume, is not root, and drains on SIGTERM.
 @Tag("external")
 public abstract class ImageChecks {
 

@@ -16,15 +16,15 @@ import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 
-/// Stage 10b: the leader makes voters of the nodes that gossip finds.
+/// Stage three-nodes: the leader makes voters of the nodes that gossip finds.
 public abstract class JoiningChecks extends NodeChecks {
 
     private static final ClusterNode A = node("a");
     private static final ClusterNode B = node("b");
     private static final ClusterNode C = node("c");
     private static final String RUN =
-            "Start the gossip with the tag '<raft address> <rpc address>'. On every node, call"
-                    + " admit with gossip.members() every 100 ms, until the node stops.";
+            "Start the Roster with the tag '<raft address> <rpc address>'. On every node, call"
+                    + " admit with its members() every 100 ms or so, until the node stops.";
 
     /// One round of the reader's admission.
     protected abstract void admit(Consensus<?> raft, Map<String, String> members) throws Exception;
@@ -113,6 +113,15 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
+    void aFourthNodeJoinsWhileAVoterIsDead() {
+        round(A, List.of(A, B, C), tags(A, B, node("d")));
+
+        requireVoters(
+                List.of(A, B, C, node("d")),
+                "Compare the nodes in the two lists, not their numbers.");
+    }
+
+    @Test
     void aMemberThatDoesNotAnswerHoldsNoOtherUp() {
         cluster.silence("b", Integer.MAX_VALUE);
 
@@ -139,7 +148,7 @@ public abstract class JoiningChecks extends NodeChecks {
         cluster.silence("b", 1);
 
         b.start(a);
-        awaitVoters(List.of(a.self(), b.self()));
+        awaitVoters(List.of(a.self(), b.self()), RUN);
         cluster.silence("c", Integer.MAX_VALUE);
         c.start(a);
         cluster.require(
@@ -150,14 +159,36 @@ public abstract class JoiningChecks extends NodeChecks {
         cluster.elect("b");
         cluster.silence("c", 0);
 
-        awaitVoters(List.of(a.self(), b.self(), c.self()));
+        awaitVoters(List.of(a.self(), b.self(), c.self()), RUN);
     }
 
-    private void awaitVoters(List<ClusterNode> expected) {
+    private void awaitVoters(List<ClusterNode> expected, String advice) {
         if (!eventually(() -> cluster.voters().size() == expected.size())) {
             cluster.step("%s s pass".formatted(WatchedNode.LIMIT.toSeconds()));
         }
-        requireVoters(expected, RUN);
+        requireVoters(expected, advice);
+    }
+
+    @Test
+    void goesOnWhenTheClusterIsComplete(@TempDir Path folder) throws IOException {
+        String advice =
+                "The comparison is never finished, and must not rely on what earlier rounds have"
+                        + " done. Repeat it until the node stops.";
+        WatchedNode a = leader(folder);
+        WatchedNode b = next(folder);
+        cluster.addVoter(C);
+        b.start(a);
+        List<ClusterNode> all = List.of(a.self(), b.self(), C);
+        awaitVoters(all, RUN);
+        // Until some rounds have found nothing to do, or the node has stopped looking.
+        long before = a.raft().questions();
+        Deadline.after(Duration.ofMillis(300))
+                .poll(Duration.ofMillis(5), () -> a.raft().questions() > before + 3);
+
+        cluster.step("a, b and c are voters; later b loses its vote, and stays a member");
+        cluster.removeVoter("b");
+
+        awaitVoters(all, advice);
     }
 
     @Test
@@ -175,8 +206,8 @@ public abstract class JoiningChecks extends NodeChecks {
     @Test
     void closingStopsGossip(@TempDir Path folder) throws Exception {
         String advice =
-                "Gossip and the thread that admits are parts, too. Close them first, and let admit"
-                        + " throw its InterruptedException.";
+                "The Roster and the thread that admits are parts, too. Close them first, and let"
+                        + " admit throw its InterruptedException.";
         WatchedNode a = leader(folder);
         CompletableFuture<Void> change = a.raft().holdChanges();
         next(folder).start(a);
@@ -190,7 +221,7 @@ public abstract class JoiningChecks extends NodeChecks {
 
         cluster.require(
                 eventually(() -> Layout.isFreeForUdp(a.gossipSocket().getPort())),
-                "Gossip still runs after close.",
+                "The Roster still runs after close.",
                 advice);
         cluster.require(
                 eventually(() -> !a.raft().isAskedWithin(Duration.ofMillis(250))),
@@ -201,7 +232,7 @@ public abstract class JoiningChecks extends NodeChecks {
     @Test
     void aStartWithoutGossipLeavesNothingOpen(@TempDir Path folder) throws IOException {
         String advice =
-                "If the gossip fails to start, close the other parts, and throw the failure.";
+                "If the Roster fails to start, close the other parts, and throw the failure.";
         WatchedNode a = next(folder);
 
         try (var _ = new DatagramSocket(a.gossipSocket())) {

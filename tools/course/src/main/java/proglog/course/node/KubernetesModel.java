@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
-/// Plays, second by second, what Kubernetes and the nodes of stage 10m would do with the reader's
-/// manifests, while a client appends. It throws a [Story] as soon as a record is lost, a second log
-/// begins, or a probe kills a healthy node. For one thread only.
+/// Plays, second by second, what Kubernetes and the nodes of stage empty-disks would do with the
+/// reader's manifests, while a client appends. It throws a [Story] as soon as a record is lost, a
+/// second log begins, or a probe kills a healthy node. For one thread only.
 final class KubernetesModel {
 
     static final int PATIENCE = 1_800; // seconds

@@ -26,9 +26,9 @@ public final class Launcher {
               kills      kills nodes under load, then compares their logs with what was acknowledged
               scratch    your Raft from an empty class, whichever road you are on
               jraft      SOFAJRaft in the place of your Raft
-              pod        one node with TLS and probes (stage 10d), until Ctrl-C
-              image      builds the image of your Dockerfile (stage 10f), by default as mylog:1
-              k8s        plays your manifests (stage 10h) in a model of Kubernetes\
+              pod        one node with TLS and probes (stage secure-node), until Ctrl-C
+              image      builds the image of your Dockerfile (stage image), by default as mylog:1
+              k8s        plays your manifests (stage volumes) in a model of Kubernetes\
             """;
     private static final Set<String> WORDS = Set.of("single", "kills", "jraft", "scratch");
     private static final Path DATA = Path.of("data");

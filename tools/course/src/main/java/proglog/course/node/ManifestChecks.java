@@ -20,8 +20,8 @@ import proglog.course.ClientConfig;
 import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
-/// Stages 10h to 10k: what befalls the reader's manifests in the [KubernetesModel]. Each stage has
-/// the checks of those before it, too, because all are written in the same files.
+/// Stages volumes to rollout: what befalls the reader's manifests in the [KubernetesModel]. Each
+/// stage has the checks of those before it, too, because all are written in the same files.
 public final class ManifestChecks {
 
     private ManifestChecks() {}
@@ -55,7 +55,7 @@ public final class ManifestChecks {
         model.settle();
     }
 
-    /// Stage 10h.
+    /// Stage volumes.
     public abstract static class Volume {
 
         KubernetesModel start() throws IOException {
@@ -99,7 +99,7 @@ public final class ManifestChecks {
         }
     }
 
-    /// Stage 10i.
+    /// Stage pods.
     public abstract static class Peers extends Volume {
 
         @Test
@@ -116,7 +116,7 @@ public final class ManifestChecks {
         }
     }
 
-    /// Stage 10j.
+    /// Stage probes.
     public abstract static class Probes extends Peers {
 
         @Test
@@ -166,7 +166,7 @@ public final class ManifestChecks {
         }
     }
 
-    /// Stage 10k.
+    /// Stage rollout.
     public abstract static class Disruptions extends Probes {
 
         /// The reader's class `Pod`.

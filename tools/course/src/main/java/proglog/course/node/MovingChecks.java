@@ -25,7 +25,7 @@ import proglog.course.SourceOrder;
 import proglog.course.Steps;
 import proglog.course.discovery.UdpChecks;
 
-/// Stage 10e: nodes come back at other addresses.
+/// Stage addresses: nodes come back at other addresses.
 @TestMethodOrder(SourceOrder.class)
 public abstract class MovingChecks {
 
@@ -43,12 +43,14 @@ public abstract class MovingChecks {
     /// Starts the reader's gossip.
     protected abstract Dns.GossipStarter gossip();
 
-    /// No check calls this. The test of a project that is older than stage 10m overrides it.
+    /// No check calls this. The test of a project that is older than stage empty-disks overrides
+    /// it.
     protected Census.Step decide(String self, Census census) {
         throw new UnsupportedOperationException("stage empty-disks");
     }
 
-    /// No check calls this. The test of a project that is older than stage 10m overrides it.
+    /// No check calls this. The test of a project that is older than stage empty-disks overrides
+    /// it.
     protected void forget(Consensus<?> raft, Set<String> empty) throws Exception {
         throw new UnsupportedOperationException("stage empty-disks");
     }
@@ -78,13 +80,18 @@ public abstract class MovingChecks {
     }
 
     private void requireMeeting(GossipNode a, GossipNode b, Map<String, String> tags) {
+        requireMeeting(a, b, tags, LOOK_UP);
+    }
+
+    private void requireMeeting(
+            GossipNode a, GossipNode b, Map<String, String> tags, String advice) {
         boolean haveMet =
                 NodeChecks.eventually(() -> a.members().equals(tags) && b.members().equals(tags));
         cluster.require(
                 haveMet,
                 "Both should list %s, but they list %s and %s."
                         .formatted(tags, a.members(), b.members()),
-                LOOK_UP);
+                advice);
     }
 
     private void publish(String name, GossipNode node) {
@@ -122,6 +129,28 @@ public abstract class MovingChecks {
         publish("a", movedA);
         publish("b", movedB);
         requireMeeting(movedA, movedB, Map.of("a", "2", "b", "2"));
+    }
+
+    @Test
+    void aSeedThatLosesItsAddressHoldsNoOtherUp() throws IOException {
+        try (var former = new DatagramSocket(0, Layout.HOST)) {
+            cluster.step("a, b and c have stopped, and DNS still has a former address for each");
+            PEERS.forEach(name ->
+                    dns.put(name, new InetSocketAddress(Layout.HOST, former.getLocalPort())));
+            GossipNode b = start("b", "1");
+            GossipNode c = start("c", "1");
+
+            cluster.step("a stays down, and DNS drops its address");
+            dns.remove("a");
+            publish("b", b);
+            publish("c", c);
+
+            requireMeeting(
+                    b,
+                    c,
+                    Map.of("b", "1", "c", "1"),
+                    "b and c are a majority, and must not wait for a. " + LOOK_UP);
+        }
     }
 
     @Test

@@ -66,7 +66,8 @@ final class Observer implements AutoCloseable {
         }
     }
 
-    /// All records of `node`. A server says that its log ends only after a barrier (stage 9a).
+    /// All records of `node`. A server says that its log ends only after a barrier (stage
+    /// fresh-reads).
     List<String> records(ClusterNode node, Deadline deadline) throws IOException {
         List<String> records = new ArrayList<>();
         String last = "its log does not end";

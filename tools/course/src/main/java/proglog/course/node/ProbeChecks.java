@@ -13,7 +13,7 @@ import proglog.course.Engines;
 import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 
-/// Stage 10l: a node is live unless a restart would help, and ready when it can stand in for
+/// Stage health: a node is live unless a restart would help, and ready when it can stand in for
 /// another voter.
 public abstract class ProbeChecks extends NodeChecks {
 
@@ -75,6 +75,16 @@ public abstract class ProbeChecks extends NodeChecks {
         cluster.step("b catches up, and its barrier takes 50 ms");
         requireProbes(b, true, true, "An upgrade would wait forever.");
         requireProbes(a, true, true, "An upgrade would wait forever.");
+
+        cluster.step("the link between a and b breaks, and both still believe that a leads");
+        a.raft().isCutOff = true;
+        b.raft().isCutOff = true;
+        requireProbes(b, true, false, "That it had caught up once says nothing about now.");
+        requireProbes(a, true, false, "A leader without a majority can acknowledge nothing.");
+        b.raft().isCutOff = false;
+        cluster.removeVoter("b");
+        cluster.step("the link is back, and b is removed from the voters");
+        requireProbes(b, true, false, upgrade);
     }
 
     @Test
@@ -99,12 +109,12 @@ public abstract class ProbeChecks extends NodeChecks {
             cluster.require(
                     eventually(() -> cluster.count("transferLeadership") > 0),
                     "a does not hand over.",
-                    "Is stage 10d green?");
+                    "Is stage secure-node green?");
 
             requireProbes(a, true, false, "It gets new clients while it hands over.");
 
             transfer.complete(null);
-            a.await(closing, "close", "Is stage 10d green?");
+            a.await(closing, "close", "Is stage secure-node green?");
         } finally {
             transfer.complete(null);
         }

@@ -35,7 +35,7 @@ public final class Roster implements GossipProtocol {
         addresses = new HashSet<>(seeds);
     }
 
-    /// Binds `udpPort` on 127.0.0.1, and returns the running node, as `Gossip.start` of stage 7e
+    /// Binds `udpPort` on 127.0.0.1, and returns the running node, as `Gossip.start` of stage udp
     /// does.
     ///
     /// @param seeds addresses at which other members may be, now or later

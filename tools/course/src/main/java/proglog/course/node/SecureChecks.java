@@ -30,8 +30,8 @@ import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 import proglog.v1.LogGrpc;
 
-/// Stage 10d: a node with TLS, an ACL and telemetry, which passes the checks of stages 10a and 10c,
-/// too.
+/// Stage secure-node: a node with TLS, an ACL and telemetry, which passes the checks of stages node
+/// and failover, too.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class) // its own checks before the inherited ones
 public abstract class SecureChecks extends DrainChecks {
 

@@ -12,7 +12,8 @@ import proglog.course.Client;
 import proglog.course.ClientConfig;
 import proglog.course.Steps;
 
-/// Stage 10c: a node that is told to stop fails no call, and one that is killed loses no record.
+/// Stage failover: a node that is told to stop fails no call, and one that is killed loses no
+/// record.
 public abstract class StoppingChecks extends DrainChecks {
 
     /// The reader's client.

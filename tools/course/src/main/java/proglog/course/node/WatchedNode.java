@@ -89,7 +89,10 @@ final class WatchedNode {
 
     /// Starts the node: as the founder if it has no seeds.
     void start(WatchedNode... seeds) throws IOException {
-        boolean isFounder = seeds.length == 0;
+        start(seeds.length == 0, seeds);
+    }
+
+    void start(boolean isFounder, WatchedNode... seeds) throws IOException {
         cluster.step(self.name() + (isFounder ? " starts as the founder" : " starts, to join"));
         List<InetSocketAddress> others =
                 List.of(seeds).stream().map(WatchedNode::gossipSocket).toList();
@@ -173,7 +176,7 @@ final class WatchedNode {
                         + " with a limit; the default has none.";
         Function<LogGrpc.LogBlockingStub, ?> ask =
                 stub -> stub.getServers(GetServersRequest.getDefaultInstance());
-        call("Is stage 10a green?", ask); // on one open connection, calls arrive in order
+        call("Is stage node green?", ask); // on one open connection, calls arrive in order
         cluster.step(MANY + " clients append, and no majority responds yet");
         List<Future<?>> appends = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {

@@ -16,7 +16,7 @@ import proglog.LogUnavailableException;
 import proglog.consensus.ConsensusConfig;
 import proglog.v1.GetServersRequest;
 
-/// Stage 10a: one node opens its parts, serves, and closes them.
+/// Stage node: one node opens its parts, serves, and closes them.
 public abstract class WiringChecks extends NodeChecks {
 
     private static final String WIRE =
@@ -40,6 +40,23 @@ public abstract class WiringChecks extends NodeChecks {
                 b.raftConfig().founders().isEmpty(),
                 "b is no founder, but begins a cluster of its own.",
                 "Two founders are two clusters with two logs. Give the others no founders.");
+    }
+
+    @Test
+    void anyNodeMayBeTheFounder(@TempDir Path folder) throws IOException {
+        WatchedNode a = next(folder);
+        WatchedNode b = next(folder);
+        cluster.step("b is given the address of a, and a is given none");
+        b.start(true, a);
+        a.start(false);
+
+        cluster.require(
+                b.raftConfig().founders().equals(List.of(b.self()))
+                        && a.raftConfig().founders().isEmpty(),
+                "Only b should begin a cluster, but a begins with the voters %s, and b with %s."
+                        .formatted(a.raftConfig().founders(), b.raftConfig().founders()),
+                "Only config.isFounder() tells who founds, whatever a node's name and addresses"
+                        + " are.");
     }
 
     @Test
@@ -179,6 +196,7 @@ public abstract class WiringChecks extends NodeChecks {
         }
 
         cluster.require(!a.runsRaft(), "Raft still runs after the failed start.", advice);
+        cluster.require(!a.hasOpenFiles(), "The log is open after the failed start.", advice);
     }
 
     @Test
