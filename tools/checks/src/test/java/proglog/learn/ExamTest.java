@@ -81,7 +81,7 @@ final class ExamTest {
     void theSecondAnswerPassesItsStagesAndTheExam() {
         takeTheModelAnswer();
         learn(0, "exam --take");
-        for (String stage : List.of("9a", "9b", "9c", "10a", "10b", "10c")) {
+        for (String stage : List.of("9a", "9h", "9b", "9c", "10a", "10b", "10c")) {
             learn(0, "check " + stage);
         }
 

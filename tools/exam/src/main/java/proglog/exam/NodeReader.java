@@ -18,7 +18,8 @@ import proglog.v1.ConsumeResponse;
 import proglog.v1.GetOffsetsRequest;
 import proglog.v1.LogGrpc;
 
-/// Reads one node, which may say that its log ends only after a barrier (stage 9a). Thread-safe.
+/// Reads one node, which may say that its log ends only after a barrier (stage fresh-reads).
+/// Thread-safe.
 record NodeReader(String node, ManagedChannel channel) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

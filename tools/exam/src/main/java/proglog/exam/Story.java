@@ -43,7 +43,7 @@ record Story(List<Event> events, List<Finding> findings, List<Event> failures) {
                             "no linearizable read is stale",
                             """
                             A node may say that its log ends only after a barrier, because it may lag behind, or may have
-                            been deposed without knowing it (stage 9a).\
+                            been deposed without knowing it (stage fresh-reads).\
                             """));
 
     /// @param time in nanoseconds since the sitting began

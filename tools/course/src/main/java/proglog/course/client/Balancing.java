@@ -31,7 +31,7 @@ record Balancing(ScriptedCluster cluster, WatchedChannel channel) {
                             cluster, resolver, helper -> balancer(server, helper), true)) {
                 new Balancing(cluster, channel).run();
             } catch (UnsupportedOperationException _) {
-                // Stage 9d is not written yet, so there is nothing to show.
+                // Stage resolver is not written yet, so there is nothing to show.
             }
         }
     }

@@ -1,24 +1,19 @@
 package proglog.course.client;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import proglog.OffsetOutOfRangeException;
 import proglog.course.client.ScriptedServer.State;
-import proglog.grpc.Failures;
-import proglog.v1.ConsumeRequest;
 import proglog.v1.GetServersRequest;
 import proglog.v1.Server;
 
-/// Stage 9a: servers say who leads and where the log ends, and the client appends at the leader.
+/// Stage find-leader: servers say who leads, and the client appends at the leader.
 public abstract class FindingChecks extends ClientChecks {
 
-    private static final String ASK = "Ask the seeds in turn, until one names a leader.";
+    private static final String ASK =
+            "Ask the servers of config.seeds() in turn, until one names a leader.";
 
     /// The reader's server.
     protected abstract Wiring server();
@@ -33,12 +28,16 @@ public abstract class FindingChecks extends ClientChecks {
         requireServers(cluster, "a", "a a:8400, b b:8400, c c:8400");
         cluster.elect("c");
         requireServers(cluster, "a", "a a:8400, b b:8400, c c:8400 leads");
+        cluster.changeVoters("a", "c");
+        requireServers(cluster, "a", "a a:8400, c c:8400 leads");
+        cluster.changeVoters("a", "b", "c");
+        requireServers(cluster, "a", "a a:8400, b b:8400, c c:8400 leads");
     }
 
     private static void requireServers(ScriptedCluster cluster, String asked, String expected) {
         String advice =
                 "Override getServers. List raft.nodes() with name and rpcAddress, and mark the one"
-                        + " that raft.leadership() names at this moment, if any.";
+                        + " that raft.leadership() names at this moment, if any. Both change.";
         List<Server> servers =
                 new DirectCalls(cluster)
                         .call(
@@ -59,90 +58,10 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    void aLaggingFollowerFindsAnAcknowledgedRecord() throws IOException {
-        ScriptedCluster cluster = cluster(server(), "a");
-        cluster.server("b").become(State.LAGGING, "falls behind");
-        new DirectCalls(cluster).produce("a", 0, 0, "one");
-
-        requireRecord(
-                cluster,
-                "The record at offset 0 is acknowledged. If it is not here yet, wait for"
-                        + " raft.barrier() and look again.");
-    }
-
-    @Test
-    void aReadPastTheEndTellsTheEnd() throws IOException {
-        ScriptedCluster cluster = cluster(server(), "a");
-        cluster.server("b").become(State.LAGGING, "falls behind");
-        new DirectCalls(cluster).produce("a", 0, 0, "one", "two");
-
-        requireEnd(cluster, 1L << 32, 2);
-        requireEnd(cluster, 2, 2);
-    }
-
-    @Test
-    void aReadPastTheEndOfALongLogTellsTheEnd() throws IOException {
-        ScriptedCluster cluster = cluster(server(), "a");
-        long end = cluster.lengthen();
-        requireEnd(cluster, end, end);
-        cluster.require(
-                failureOfRead(cluster, end - 1).isEmpty(),
-                "A read of the last record fails.",
-                "Offsets and the end of the log are longs.");
-    }
-
-    private static void requireEnd(ScriptedCluster cluster, long offset, long end) {
-        Optional<RuntimeException> failure = failureOfRead(cluster, offset).map(Failures::of);
-
-        cluster.require(
-                failure.orElse(null) instanceof OffsetOutOfRangeException outside
-                        && outside.range().next() == end,
-                "A read of offset %s should tell Proglog's client that the log ends at %s. It gets: "
-                                .formatted(offset, end)
-                        + failure.map(String::valueOf).orElse("a record"),
-                "Respond with OutOfRange.of(offset, log.end()), and take the end after the"
-                        + " barrier.");
-    }
-
-    @Test
-    void aServerWithoutAMajorityReadsWhatItHasAndDeniesNothing() throws IOException {
-        ScriptedCluster cluster = cluster(server(), "a");
-        new DirectCalls(cluster).produce("a", 0, 0, "one");
-        cluster.server("b").become(State.CUT_OFF, "is cut off from the other servers");
-        new DirectCalls(cluster).produce("a", 0, 0, "two");
-
-        requireRecord(cluster, "b has offset 0. A record that is here needs no barrier.");
-        cluster.require(
-                failureOfRead(cluster, 1)
-                        .filter(failure -> failure.getStatus().getCode() == Status.Code.UNAVAILABLE)
-                        .isPresent(),
-                "A read of offset 1 on b should fail with UNAVAILABLE.",
-                "The barrier has failed, so b cannot know whether that record exists.");
-    }
-
-    private static void requireRecord(ScriptedCluster cluster, String advice) {
-        var request = ConsumeRequest.newBuilder().setOffset(0).build();
-        var response = new DirectCalls(cluster).call("b", advice, to -> to.consume(request));
-        String found = response.getRecord().getValue().toStringUtf8();
-        cluster.require(found.equals("one"), "b reads '%s', not 'one'.".formatted(found), advice);
-    }
-
-    private static Optional<StatusRuntimeException> failureOfRead(
-            ScriptedCluster cluster, long offset) {
-        var request = ConsumeRequest.newBuilder().setOffset(offset).build();
-        try {
-            new DirectCalls(cluster).attempt("b", to -> to.consume(request));
-            return Optional.empty();
-        } catch (StatusRuntimeException failure) {
-            return Optional.of(failure);
-        }
-    }
-
-    @Test
     void theClientAppendsAtALeaderThatIsNoSeed() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
         long first = cluster.lengthen();
-        String advice = "Call GetServers on a seed, then Produce at the leader's rpc_addr.";
+        String advice = "Call GetServers on a known server, then Produce at the leader's rpc_addr.";
 
         try (WatchedClient client = connect(cluster, "a")) {
             List<Long> offsets =
@@ -179,6 +98,20 @@ public abstract class FindingChecks extends ClientChecks {
         cluster.beginElection();
         cluster.server("a").become(State.CUT_OFF, "is cut off from the other servers");
         cluster.elect("c");
+
+        try (WatchedClient client = connect(cluster, "a", "b")) {
+            client.append(ASK, "one");
+        }
+
+        cluster.requireLog("c", List.of("one"), ASK);
+    }
+
+    @Test
+    void theClientPassesOverAServerThatHasNotJoinedYet() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
+        cluster.changeVoters("b", "c");
+        cluster.server("a").raft().nodes = List.of();
+        cluster.step("a is new, and lists no servers yet");
 
         try (WatchedClient client = connect(cluster, "a", "b")) {
             client.append(ASK, "one");

@@ -12,9 +12,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 
-/// Stage 9b: the client follows the leader, within its deadlines.
+/// Stage follow-leader: the client follows the leader, within its deadlines.
 public abstract class FollowingChecks extends ClientChecks {
 
+    private static final List<String> ALL = List.of("a", "b", "c");
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final String AGAIN =
             "After UNAVAILABLE, ABORTED or DEADLINE_EXCEEDED, forget the leader, pause, and look"
@@ -60,7 +61,8 @@ public abstract class FollowingChecks extends ClientChecks {
     @Test
     void outlivesItsOnlySeed() throws Exception {
         survives(
-                "The only seed is dead. Remember every address that GetServers has told.",
+                "The only server of config.seeds() is dead. Remember every address that GetServers"
+                        + " has told.",
                 FollowingChecks::replaceLeader,
                 "a");
     }
@@ -68,6 +70,78 @@ public abstract class FollowingChecks extends ClientChecks {
     private static void replaceLeader(ScriptedCluster cluster) {
         cluster.kill("a");
         cluster.elect("c");
+    }
+
+    @Test
+    void waitsThroughARestartOfAllServers() throws Exception {
+        survives(
+                "A server that has failed may come back. Keep its address, and keep trying until"
+                        + " config.patience() is used up.",
+                cluster -> {
+                    ALL.forEach(cluster::kill);
+                    cluster.afterCalls(
+                            8,
+                            () -> {
+                                ALL.forEach(
+                                        name -> cluster.server(name).become(State.WELL, "is back"));
+                                cluster.elect("c");
+                            });
+                },
+                "a");
+    }
+
+    @Test
+    void learnsOfAServerThatJoinsLater() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+        String advice =
+                "The client has been told of c. Learn addresses from every response of GetServers,"
+                        + " not only from the first.";
+        cluster.changeVoters("a", "b");
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            client.append(advice, "one");
+            cluster.changeVoters("a", "b", "c");
+            cluster.elect("b");
+            client.append(advice, "two");
+            cluster.elect("c");
+            cluster.changeVoters("c");
+            cluster.kill("a");
+            cluster.kill("b");
+            client.append(advice, "three");
+        }
+
+        cluster.requireLog("c", List.of("one", "two", "three"), advice);
+    }
+
+    @Test
+    void learnsAddressesDuringAnElection() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+        String advice =
+                "a has listed b and c before it died. Keep the addresses of a response that names"
+                        + " no leader, too.";
+        cluster.beginElection();
+        cluster.afterCalls(1, () -> replaceLeader(cluster));
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            client.append(advice, "one");
+        }
+
+        cluster.requireLog("c", List.of("one"), advice);
+    }
+
+    @Test
+    void keepsAddressesThatAServerDoesNotList() throws Exception {
+        survives(
+                "A server's list may be out of date. Add it to the addresses that you know, and"
+                        + " forget none.",
+                cluster -> {
+                    cluster.step("a and b lag behind a change of the voters, and do not list c");
+                    cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
+                    cluster.server("b").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
+                    cluster.beginElection();
+                    cluster.afterCalls(5, () -> cluster.elect("c"));
+                },
+                "a");
     }
 
     @Test
@@ -142,6 +216,8 @@ public abstract class FollowingChecks extends ClientChecks {
             givesUp(client);
             cluster.elect("a");
             cluster.server("a").refuseAppends(Status.ABORTED);
+            givesUp(client);
+            ALL.forEach(name -> cluster.server(name).become(State.TIMING_OUT, "freezes"));
             givesUp(client);
         }
     }

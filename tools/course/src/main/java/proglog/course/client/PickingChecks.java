@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.v1.LogGrpc;
 
-/// Stage 9e: appends go to the leader, and reads to the followers in turn.
+/// Stage picker: appends go to the leader, and reads to the followers in turn.
 public abstract class PickingChecks extends BalancerChecks {
 
     private static final String LEADER =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import proglog.Deadline;
 import proglog.course.client.ScriptedServer.State;
 
-/// Stage 9g: the resolver follows the leader.
+/// Stage refresh: the resolver follows the leader.
 public abstract class RefreshingChecks extends ChannelChecks {
 
     private static final Duration OFTEN = Duration.ofMillis(10);
@@ -82,6 +82,22 @@ public abstract class RefreshingChecks extends ChannelChecks {
         cluster.restart("b", Optional.empty());
         cluster.restart("c", Optional.empty());
         channel.awaitResult("a, b leads, c", "Go on asking after a round has failed.");
+    }
+
+    @Test
+    void asksServersThatJoinLater() {
+        String advice = "Learn new addresses in every round, and ask them too.";
+        cluster.changeVoters("a");
+        ResolverConfig config = cluster.resolverConfig(OFTEN, "a");
+        var channel = open(args -> resolver(config, args), WatchedChannel::roundRobin, true);
+        channel.resolving().awaitResult("a leads", MAJORITY);
+
+        cluster.changeVoters("a", "b", "c");
+        channel.awaitResult("a leads, b, c", advice);
+        cluster.server("a").become(State.TIMING_OUT, "freezes");
+        cluster.elect("c");
+        channel.awaitResult(
+                "a, b, c leads", "A call that times out has ended, and the other responses count.");
     }
 
     @Test

@@ -4,19 +4,25 @@ import static proglog.course.ListLog.FAR;
 
 import io.grpc.Status;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import proglog.Deadline;
 import proglog.ProducerSequence;
 import proglog.course.client.ScriptedRaft.Snapshot;
 import proglog.v1.ProduceRequest;
 
-/// Stage 9c: an append that is sent again is stored once.
+/// Stage retries: an append that is sent again is stored once.
 public abstract class RepeatingChecks extends ClientChecks {
 
     private static final int IN_FLIGHT = 64;
+    private static final int CROWD = 12_000;
+    private static final int PER_STREAM = 400;
 
     // Two producers whose ids differ only in the upper half.
     private static final long ANN = 7_000_000_000L;
@@ -60,6 +66,25 @@ public abstract class RepeatingChecks extends ClientChecks {
                 "The requests should have the sequences [1, 1, 2], but have %s."
                         .formatted(sequences),
                 NUMBER);
+    }
+
+    @Test
+    void theClientKeepsTheNumberAfterEachKindOfFailure() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
+        Status closed = Status.UNKNOWN.withCause(new ClosedChannelException());
+
+        try (WatchedClient client = connect(cluster, "a")) {
+            for (Status lost : List.of(Status.ABORTED, Status.DEADLINE_EXCEEDED, closed)) {
+                sent.clear();
+                cluster.server("a").loseNextAnswer(lost, () -> {});
+                client.append(NUMBER, "one");
+                cluster.require(
+                        sent.getFirst().equals(sent.getLast()),
+                        "After %s the retry has a new name, so it is stored again: %s."
+                                .formatted(lost.getCode(), sent),
+                        NUMBER);
+            }
+        }
     }
 
     @Test
@@ -186,7 +211,7 @@ public abstract class RepeatingChecks extends ClientChecks {
     void remembersAllAppendsThatMayBeInFlight() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         String advice =
-                "Proglog's producer retries up to %s appends at once. Remember at least so many for"
+                "A producer may retry any of its last %s appends. Remember at least so many for"
                                 .formatted(IN_FLIGHT)
                         + " each producer, each with its offset.";
         LongStream.range(0, IN_FLIGHT)
@@ -256,6 +281,100 @@ public abstract class RepeatingChecks extends ClientChecks {
                     "The value is at offset %s, but the response is %s.".formatted(FAR + i, offset),
                     advice);
         }
+    }
+
+    @Test
+    void remembersTheLastAppendsAtEveryMoment() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String advice =
+                "At every moment a producer's last 64 appends must be known, also after a snapshot."
+                        + " If you evict, evict only the oldest.";
+        cluster.kill("c");
+        new DirectCalls(cluster)
+                .stream(
+                        "a",
+                        LongStream.range(0, IN_FLIGHT).mapToObj(RepeatingChecks::ofAnn).toList());
+        restoreOnC(cluster, 1 << 20, advice);
+
+        cluster.step(
+                "the producer goes on, and after each append retries the oldest of its last 64");
+        List<Long> expected =
+                LongStream.range(IN_FLIGHT, 260)
+                        .flatMap(i -> LongStream.of(i, i - IN_FLIGHT + 1))
+                        .boxed()
+                        .toList();
+        List<Long> found =
+                new DirectCalls(cluster)
+                        .stream("c", expected.stream().map(RepeatingChecks::ofAnn).toList());
+
+        cluster.require(
+                found.equals(expected),
+                "A retry on a stream did not get the offset of its first attempt. 260 appends have made %s records."
+                        .formatted(cluster.server("c").records().size()),
+                advice);
+    }
+
+    private static ProducerSequence ofAnn(long earlierAppends) {
+        return new ProducerSequence(ANN, earlierAppends + 1);
+    }
+
+    @Test
+    void remembersASlowProducerBesideAFastOne() throws IOException {
+        outlasts(
+                RepeatingChecks::ofAnn,
+                "one fast producer",
+                "That was the slow producer's latest append. Remember the last 64 of each producer,"
+                        + " however much the others append.");
+    }
+
+    @Test
+    void remembersASlowProducerAmongManyOthers() throws IOException {
+        outlasts(
+                i -> new ProducerSequence(ANN + i, 1),
+                "as many new producers",
+                "A silent producer may still retry, so the lesson rules out forgetting a"
+                        + " producer.");
+    }
+
+    private void outlasts(LongFunction<ProducerSequence> others, String who, String advice)
+            throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        cluster.kill("c");
+        send(cluster, "a", 7, 1, 0, advice, "slow");
+        cluster.step("the response is lost, and producer 7 takes its time");
+
+        // A server that waits to fill its batches is right too, and gets fewer appends.
+        Deadline enough = Deadline.after(Duration.ofSeconds(10));
+        long count = 0;
+        for (; count < CROWD && !enough.hasPassed(); count += PER_STREAM) {
+            new DirectCalls(cluster)
+                    .stream(
+                            "a",
+                            LongStream.range(count, count + PER_STREAM).mapToObj(others).toList());
+        }
+        cluster.step("those were %s appends of %s".formatted(count, who));
+
+        send(cluster, "a", 7, 1, 0, advice, "slow");
+    }
+
+    @Test
+    void aRunningFollowerTakesOverASnapshot() throws IOException {
+        ScriptedCluster cluster = cluster(server(), "a");
+        String advice =
+                "Raft also restores a machine that is not empty. Replace all that it remembers.";
+        send(cluster, "a", ANN, 1, 0, advice, "one");
+        cluster.server("c").become(ScriptedServer.State.LAGGING, "falls behind");
+        send(cluster, "a", ANN, 2, 1, advice, "two");
+
+        cluster.step("c gets a snapshot from a, without a restart");
+        try {
+            cluster.server("c").raft().restore(cluster.server("a").raft().save(1 << 20));
+        } catch (IOException | RuntimeException failure) {
+            throw cluster.story("A snapshot failed with " + failure, advice, failure);
+        }
+        cluster.elect("c");
+
+        send(cluster, "c", ANN, 2, 1, advice, "two");
     }
 
     private static void restoreOnC(ScriptedCluster cluster, int readBytes, String advice) {

@@ -4,7 +4,7 @@ import io.grpc.NameResolver;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 
-/// Stage 9d: the resolver tells gRPC the servers and their leader.
+/// Stage resolver: the resolver tells gRPC the servers and their leader.
 public abstract class ResolvingChecks extends ChannelChecks {
 
     /// The reader's resolver.
@@ -37,6 +37,14 @@ public abstract class ResolvingChecks extends ChannelChecks {
         cluster.kill("b");
 
         resolve("b", "c").awaitResult("a leads, b, c", "If a seed's call fails, ask the next.");
+    }
+
+    @Test
+    void passesOverASeedThatTimesOut() {
+        cluster.server("b").become(State.TIMING_OUT, "freezes");
+
+        resolve("b", "c")
+                .awaitResult("a leads, b, c", "Ask the next seed after DEADLINE_EXCEEDED, too.");
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 import proglog.v1.GetOffsetsResponse;
 
-/// Stage 9f: the balancer avoids dead servers, and a client reads its own writes.
+/// Stage followers: the balancer avoids dead servers, and a client reads its own writes.
 public abstract class RoutingChecks extends BalancerChecks {
 
     private static final String READY =

@@ -101,7 +101,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
     /// For a client that knows the servers `seeds`.
     ClientConfig config(Duration timeout, Duration patience, String... seeds) {
         List<String> addresses = Arrays.stream(seeds).map(ScriptedCluster::address).toList();
-        step("the client's seeds are " + addresses);
+        step("the client starts with " + addresses);
         return new ClientConfig(addresses, this::connect, timeout, patience);
     }
 
@@ -145,6 +145,15 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         announce(Optional.empty());
     }
 
+    /// Every server lists just `names` from now on.
+    void changeVoters(String... names) {
+        List<String> voters = List.of(names);
+        step("the voters are now " + voters);
+        List<ClusterNode> nodes =
+                NODES.stream().filter(node -> voters.contains(node.name())).toList();
+        servers.values().forEach(server -> server.raft().nodes = nodes);
+    }
+
     private void announce(Optional<ClusterNode> leader) {
         term++;
         servers.values().stream()
@@ -184,8 +193,9 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         return result;
     }
 
-    synchronized List<Bytes> commands() {
-        return List.copyOf(commands);
+    /// The committed commands after the first `skipped`.
+    synchronized List<Bytes> commands(int skipped) {
+        return List.copyOf(commands.subList(skipped, commands.size()));
     }
 
     /// Runs `event` when `more` further calls have arrived, so that no script needs a clock.

@@ -69,8 +69,8 @@ final class ScriptedRaft extends StubRaft {
     long catchUp() {
         synchronized (cluster) {
             long result = -1;
-            for (List<Bytes> commands = cluster.commands(); applied < commands.size(); ) {
-                Bytes command = commands.get(applied++);
+            for (Bytes command : cluster.commands(applied)) {
+                applied++;
                 try {
                     result = machine.apply(applied, command);
                 } catch (RuntimeException failure) {

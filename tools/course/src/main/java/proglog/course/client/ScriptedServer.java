@@ -35,6 +35,8 @@ final class ScriptedServer implements ServerInterceptor {
         CUT_OFF,
         /// It takes calls and never answers.
         FROZEN,
+        /// As if frozen, but its calls time out at once, so that a check need not wait.
+        TIMING_OUT,
         DEAD
     }
 
@@ -140,6 +142,9 @@ final class ScriptedServer implements ServerInterceptor {
         Status refused = method.startsWith("Produce") ? refusal : null;
         if (state == State.FROZEN) {
             cluster.step(step + "no answer");
+        } else if (state == State.TIMING_OUT) {
+            cluster.step(step + Status.Code.DEADLINE_EXCEEDED);
+            call.close(Status.DEADLINE_EXCEEDED, new Metadata());
         } else if (state == State.DEAD || refused != null) {
             Status status = refused == null ? Status.UNAVAILABLE : refused;
             cluster.step(step + status.getCode());

@@ -13,11 +13,11 @@ public final class ClusterClient implements Client {
         throw new UnsupportedOperationException("stage find-leader");
     }
 
-    /// Stage 9a: find the leader with `GetServers`, remember it, and call its `Produce`.
+    /// Stage find-leader: find the leader with `GetServers`, remember it, and call its `Produce`.
     ///
-    /// Stage 9b: when that fails, find the leader again and retry the call.
+    /// Stage follow-leader: when that fails, find the leader again and retry the call.
     ///
-    /// Stage 9c: give the append a producer id and a sequence, the same in every attempt.
+    /// Stage retries: give the append a producer id and a sequence, the same in every attempt.
     @Override
     public long append(List<byte[]> values) throws IOException, InterruptedException {
         throw new UnsupportedOperationException("stage find-leader");

@@ -4,7 +4,7 @@ import io.grpc.NameResolver;
 import proglog.course.client.ResolverConfig;
 
 /// Tells a channel the servers of a cluster and their leader. gRPC calls it in its synchronization
-/// context only. The lesson is `ch09-loadbalance/README.md`.
+/// context only. The lesson is `ch09-loadbalance/full-road/README.md`.
 public final class ClusterResolver extends NameResolver {
 
     public ClusterResolver(ResolverConfig config, Args args) {
@@ -17,13 +17,14 @@ public final class ClusterResolver extends NameResolver {
         return "localhost";
     }
 
-    /// Stage 9d: ask the seeds once, without blocking. Stage 9g: ask all servers, again and again.
+    /// Stage resolver: ask the seeds once, without blocking. Stage refresh: ask all servers, again
+    /// and again.
     @Override
     public void start(Listener2 listener) {
         throw new UnsupportedOperationException("stage resolver");
     }
 
-    // Stage 9g: override refresh.
+    // Stage refresh: override refresh.
 
     @Override
     public void shutdown() {

@@ -13,6 +13,7 @@ public final class ClusterService extends LogService {
         throw new UnsupportedOperationException("stage find-leader");
     }
 
-    // Stage 9a: override getServers and consume.
-    // Stage 9c: override append.
+    // Stage find-leader: override getServers.
+    // Stage fresh-reads: override consume.
+    // Stage retries: override append.
 }

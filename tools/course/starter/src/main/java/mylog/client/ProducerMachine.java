@@ -8,8 +8,8 @@ import proglog.consensus.StateMachine;
 
 /// Stands between Raft and another machine. Not thread-safe.
 ///
-/// As given, it passes everything on, and stages 9a and 9b leave it so. In stage 9c it learns to
-/// pass each append on only once.
+/// As given, it passes everything on, and stages find-leader and follow-leader leave it so. In
+/// stage retries it learns to pass each append on only once.
 public final class ProducerMachine implements StateMachine<Long> {
 
     private final StateMachine<Long> inner;

@@ -4,7 +4,7 @@ import io.grpc.LoadBalancer;
 import io.grpc.Status;
 
 /// Keeps a subchannel to each server, and gives gRPC the pickers. gRPC calls it in its
-/// synchronization context only. The lesson is `ch09-loadbalance/README.md`.
+/// synchronization context only. The lesson is `ch09-loadbalance/full-road/README.md`.
 public final class RoleBalancer extends LoadBalancer {
 
     public RoleBalancer(Helper helper) {
@@ -16,7 +16,7 @@ public final class RoleBalancer extends LoadBalancer {
         throw new UnsupportedOperationException("stage picker");
     }
 
-    /// Stage 9f: fail the calls while no server is known.
+    /// Stage followers: fail the calls while no server is known.
     @Override
     public void handleNameResolutionError(Status error) {}
 
@@ -25,5 +25,5 @@ public final class RoleBalancer extends LoadBalancer {
         throw new UnsupportedOperationException("stage picker");
     }
 
-    // Stage 9e: add your picker here, as a nested class that extends SubchannelPicker.
+    // Stage picker: add your picker here, as a nested class that extends SubchannelPicker.
 }
