@@ -46,7 +46,7 @@ public final class DnsGossip implements GossipProtocol {
         return UdpGossip.start(listen, new DnsGossip(name, tag, lookUp));
     }
 
-    // To the others a new Swim is a restart, which they cope with since stage 7d.
+    // To the others a new Swim is a restart, which they cope with since stage comeback.
     private Swim newSwim() {
         return new Swim(name, known.own(), known.seeds(), tag, new Random());
     }

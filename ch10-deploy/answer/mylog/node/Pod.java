@@ -2,7 +2,8 @@ package mylog.node;
 
 import proglog.course.node.PodProcess;
 
-/// The main class of your image, from stage 10d on: one node, configured by the environment.
+/// The main class of your image, from stage secure-node on: one node, configured by the
+/// environment.
 public final class Pod {
 
     private Pod() {}

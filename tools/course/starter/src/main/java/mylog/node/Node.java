@@ -8,9 +8,9 @@ import proglog.course.RunningNode;
 /// One node of the cluster. Thread-safe. The lesson is `ch10-deploy/README.md`.
 public final class Node implements RunningNode {
 
-    /// Stage 10a: open the log, and start a [Replica] on it.
+    /// Stage node: open the log, and start a [Replica] on it.
     ///
-    /// Stage 10b: also start a `Roster`, and a thread that calls [Admission#admit].
+    /// Stage three-nodes: also find the other nodes, and see to it that they become voters.
     public static Node start(NodeConfig config) throws IOException {
         throw new UnsupportedOperationException("stage node");
     }
@@ -21,7 +21,7 @@ public final class Node implements RunningNode {
         throw new UnsupportedOperationException("stage node");
     }
 
-    /// Closes the parts in the reverse order of their start.
+    /// Stops all parts.
     @Override
     public void close() throws IOException {
         throw new UnsupportedOperationException("stage node");

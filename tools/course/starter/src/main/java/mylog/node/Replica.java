@@ -8,8 +8,8 @@ import proglog.course.Log;
 import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 
-/// A log, the Raft that appends to it, and the server in front of both. [Node] runs one, and from
-/// stage 10d on so does [SecureNode]. Thread-safe.
+/// A log, the Raft that appends to it, and the server in front of both. [Node] runs one.
+/// Thread-safe.
 public final class Replica implements RunningNode {
 
     /// Starts Raft on `log`, and then a server of `builder`. If that fails, it closes `log`, too.
@@ -29,9 +29,9 @@ public final class Replica implements RunningNode {
         throw new UnsupportedOperationException("stage node");
     }
 
-    /// Stage 10a: stop the server, and close Raft and the log.
+    /// Stage node: stop all three parts.
     ///
-    /// Stage 10c: hand over leadership first, and let accepted calls finish.
+    /// Stage failover: hand over leadership first, and let accepted calls finish.
     @Override
     public void close() throws IOException {
         throw new UnsupportedOperationException("stage node");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.course.node.Image;
 
-/// Stage 10g: your own test, on three containers of your image.
+/// Stage container-test: your own test, on three containers of your image.
 @Tag("external")
 final class FailoverTest {
 
