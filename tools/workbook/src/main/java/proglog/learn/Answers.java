@@ -75,7 +75,10 @@ record Answers(Course course) {
                 if (stage.task()
                         .filter(task -> text.contains("\n@Tag(\"" + task.tag() + "\")"))
                         .isPresent()) {
-                    String renamed = text.replaceFirst("class \\w+Test", "class " + stage.test());
+                    String renamed =
+                            text.replaceFirst("class \\w+Test", "class " + stage.test())
+                                    .replaceFirst(
+                                            "\n@Tag", "\n/// Stage " + stage.shortName() + ".$0");
                     tests = tests.with(folder + stage.test() + ".java", renamed);
                 }
             }

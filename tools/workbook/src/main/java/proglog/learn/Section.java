@@ -47,7 +47,7 @@ record Section(String title, String page, String place) {
                 : Optional.empty();
     }
 
-    /// `ch03-storage/README.md, Stage 3b: survive a power cut`
+    /// `ch03-storage/README.md, Stage power-cut: survive a power cut`
     String in(Chapter chapter) {
         return "%s/%s, %s".formatted(chapter.name(), page, place);
     }

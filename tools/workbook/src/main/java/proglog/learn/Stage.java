@@ -69,15 +69,14 @@ record Stage(
         List<Stage> stages = new ArrayList<>();
         CourseMap.places(chapter.folder().resolve(".."), String.valueOf(chapter.number()))
                 .forEach((id, place) -> {
-                    String key = headings.containsKey(id) ? id : place.name();
-                    MatchResult heading = headings.remove(key);
+                    MatchResult heading = headings.remove(place.name());
                     if (heading != null) {
                         stages.add(
                                 of(
                                         chapter,
                                         id,
                                         place.name(),
-                                        pages.getOrDefault(key, ""),
+                                        pages.getOrDefault(place.name(), ""),
                                         heading));
                     }
                 });
@@ -182,11 +181,15 @@ record Stage(
         return stages.stream().filter(stage -> !earlier.contains(stage)).toList();
     }
 
+    /// Its section of its page.
+    String lesson() {
+        String page = Chapter.read(chapter.folder().resolve(section.page()));
+        return page.substring(page.indexOf("# " + section.place())).split("\n#{2,3} ", 2)[0];
+    }
+
     /// The command that shows what it has gained: the first that its lesson runs after the check.
     String demo() {
-        String page = Chapter.read(chapter.folder().resolve(section.page()));
-        String lesson =
-                page.substring(page.indexOf("# " + section.place())).split("\n#{2,3} ", 2)[0];
+        String lesson = lesson();
         Matcher run = RUN.matcher(lesson);
         return run.find(Math.max(0, lesson.indexOf("./learn check " + shortName))) || run.find(0)
                 ? run.group().strip()

@@ -2,6 +2,7 @@ package mylog.ca;
 
 import proglog.course.security.LifetimeChecks;
 
+/// Stage expiry.
 final class Stage5fTest extends LifetimeChecks {
 
     Stage5fTest() {

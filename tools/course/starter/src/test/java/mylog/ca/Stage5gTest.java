@@ -2,6 +2,7 @@ package mylog.ca;
 
 import proglog.course.security.KeyFileChecks;
 
+/// Stage key-files.
 final class Stage5gTest extends KeyFileChecks {
 
     Stage5gTest() {

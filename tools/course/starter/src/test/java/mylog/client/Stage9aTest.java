@@ -7,6 +7,7 @@ import proglog.course.ClientConfig;
 import proglog.course.client.FindingChecks;
 import proglog.course.client.Wiring;
 
+/// Stage find-leader.
 final class Stage9aTest extends FindingChecks {
 
     @Override

@@ -4,6 +4,7 @@ import proglog.course.Client;
 import proglog.course.ClientConfig;
 import proglog.course.client.FollowingChecks;
 
+/// Stage follow-leader.
 final class Stage9bTest extends FollowingChecks {
 
     @Override

@@ -7,6 +7,7 @@ import proglog.course.ClientConfig;
 import proglog.course.client.RepeatingChecks;
 import proglog.course.client.Wiring;
 
+/// Stage retries.
 final class Stage9cTest extends RepeatingChecks {
 
     @Override

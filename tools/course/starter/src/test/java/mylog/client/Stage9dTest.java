@@ -4,6 +4,7 @@ import io.grpc.NameResolver;
 import proglog.course.client.ResolverConfig;
 import proglog.course.client.ResolvingChecks;
 
+/// Stage resolver.
 final class Stage9dTest extends ResolvingChecks {
 
     @Override

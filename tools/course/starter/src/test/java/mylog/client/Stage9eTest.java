@@ -3,6 +3,7 @@ package mylog.client;
 import io.grpc.LoadBalancer;
 import proglog.course.client.PickingChecks;
 
+/// Stage picker.
 final class Stage9eTest extends PickingChecks {
 
     @Override

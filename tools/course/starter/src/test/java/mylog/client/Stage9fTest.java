@@ -3,6 +3,7 @@ package mylog.client;
 import io.grpc.LoadBalancer;
 import proglog.course.client.RoutingChecks;
 
+/// Stage followers.
 final class Stage9fTest extends RoutingChecks {
 
     @Override

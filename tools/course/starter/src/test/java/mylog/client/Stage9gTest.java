@@ -4,6 +4,7 @@ import io.grpc.NameResolver;
 import proglog.course.client.RefreshingChecks;
 import proglog.course.client.ResolverConfig;
 
+/// Stage refresh.
 final class Stage9gTest extends RefreshingChecks {
 
     @Override

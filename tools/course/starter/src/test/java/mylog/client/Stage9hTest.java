@@ -5,6 +5,7 @@ import mylog.consensus.ReplicatedLog;
 import proglog.course.client.ReadingChecks;
 import proglog.course.client.Wiring;
 
+/// Stage fresh-reads.
 final class Stage9hTest extends ReadingChecks {
 
     @Override

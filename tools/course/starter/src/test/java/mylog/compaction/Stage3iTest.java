@@ -7,6 +7,7 @@ import proglog.course.Log;
 import proglog.course.storage.CompactionChecks;
 import proglog.course.storage.KeyedLog;
 
+/// Stage compaction.
 class Stage3iTest extends CompactionChecks {
 
     @Override

@@ -6,6 +6,7 @@ import proglog.consensus.StateMachine;
 import proglog.course.Log;
 import proglog.course.consensus.MachineChecks;
 
+/// Stage state-machine.
 class Stage8hTest extends MachineChecks {
 
     @Override

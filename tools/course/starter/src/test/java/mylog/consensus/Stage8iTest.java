@@ -5,6 +5,7 @@ import proglog.consensus.StateMachine;
 import proglog.course.Log;
 import proglog.course.consensus.ReplicatedLogChecks;
 
+/// Stage replicated-log.
 class Stage8iTest extends ReplicatedLogChecks {
 
     @Override

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import proglog.course.Log;
 import proglog.course.grpc.ProtoChecks;
 
+/// Stage schema.
 class Stage4aTest extends ProtoChecks {
 
     @Override

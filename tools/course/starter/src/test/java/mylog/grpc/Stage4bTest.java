@@ -8,6 +8,7 @@ import proglog.ProducerSequence;
 import proglog.course.Log;
 import proglog.course.grpc.CallChecks;
 
+/// Stage calls.
 class Stage4bTest extends CallChecks {
 
     @Override

@@ -8,6 +8,7 @@ import proglog.ProducerSequence;
 import proglog.course.Log;
 import proglog.course.grpc.StreamChecks;
 
+/// Stage streams.
 class Stage4cTest extends StreamChecks {
 
     @Override

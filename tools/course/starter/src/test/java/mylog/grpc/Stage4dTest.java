@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import proglog.course.Log;
 import proglog.course.grpc.FlowChecks;
 
+/// Stage back-pressure.
 class Stage4dTest extends FlowChecks {
 
     @Override

@@ -3,6 +3,7 @@ package mylog.http;
 import proglog.course.Log;
 import proglog.course.http.ListChecks;
 
+/// Stage list.
 class Stage1aTest extends ListChecks {
 
     @Override

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpHandler;
 import proglog.course.Log;
 import proglog.course.http.HttpChecks;
 
+/// Stage http.
 class Stage1cTest extends HttpChecks {
 
     @Override

@@ -3,6 +3,7 @@ package mylog.http;
 import proglog.course.Log;
 import proglog.course.http.WaitChecks;
 
+/// Stage waiting.
 class Stage1dTest extends WaitChecks {
 
     @Override

@@ -5,6 +5,7 @@ import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 import proglog.course.node.WiringChecks;
 
+/// Stage node.
 final class Stage10aTest extends WiringChecks {
 
     @Override

@@ -7,6 +7,7 @@ import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 import proglog.course.node.JoiningChecks;
 
+/// Stage three-nodes.
 final class Stage10bTest extends JoiningChecks {
 
     @Override

@@ -9,6 +9,7 @@ import proglog.course.NodeConfig;
 import proglog.course.RunningNode;
 import proglog.course.node.StoppingChecks;
 
+/// Stage failover.
 final class Stage10cTest extends StoppingChecks {
 
     @Override

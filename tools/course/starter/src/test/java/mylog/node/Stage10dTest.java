@@ -6,6 +6,7 @@ import proglog.course.node.PodConfig;
 import proglog.course.node.ProbedNode;
 import proglog.course.node.SecureChecks;
 
+/// Stage secure-node.
 final class Stage10dTest extends SecureChecks {
 
     @Override

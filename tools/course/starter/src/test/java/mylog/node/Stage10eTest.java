@@ -3,6 +3,7 @@ package mylog.node;
 import proglog.course.node.Dns;
 import proglog.course.node.MovingChecks;
 
+/// Stage addresses.
 final class Stage10eTest extends MovingChecks {
 
     @Override

@@ -5,6 +5,7 @@ import proglog.course.Client;
 import proglog.course.ClientConfig;
 import proglog.course.node.ImageChecks;
 
+/// Stage image.
 final class Stage10fTest extends ImageChecks {
 
     @Override

@@ -2,6 +2,7 @@ package mylog.node;
 
 import proglog.course.node.FailoverChecks;
 
+/// Stage container-test.
 final class Stage10gTest extends FailoverChecks {
 
     @Override

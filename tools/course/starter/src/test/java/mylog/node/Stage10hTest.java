@@ -2,4 +2,5 @@ package mylog.node;
 
 import proglog.course.node.ManifestChecks;
 
+/// Stage volumes.
 final class Stage10hTest extends ManifestChecks.Volume {}

@@ -9,6 +9,7 @@ import proglog.course.Client;
 import proglog.course.ClientConfig;
 import proglog.course.node.ManifestChecks;
 
+/// Stage rollout.
 final class Stage10kTest extends ManifestChecks.Disruptions {
 
     @Override

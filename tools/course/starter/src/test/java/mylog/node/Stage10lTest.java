@@ -6,6 +6,7 @@ import proglog.course.node.PodConfig;
 import proglog.course.node.ProbeChecks;
 import proglog.course.node.ProbedNode;
 
+/// Stage health.
 final class Stage10lTest extends ProbeChecks {
 
     @Override

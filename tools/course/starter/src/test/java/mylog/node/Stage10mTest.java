@@ -5,6 +5,7 @@ import proglog.consensus.Consensus;
 import proglog.course.node.Census;
 import proglog.course.node.FoundingChecks;
 
+/// Stage empty-disks.
 final class Stage10mTest extends FoundingChecks {
 
     @Override

@@ -4,6 +4,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import proglog.course.Log;
 import proglog.course.observability.CounterChecks;
 
+/// Stage counters.
 final class Stage6aTest extends CounterChecks {
 
     @Override

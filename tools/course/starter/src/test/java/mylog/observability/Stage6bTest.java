@@ -4,6 +4,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import proglog.course.Log;
 import proglog.course.observability.HistogramChecks;
 
+/// Stage histograms.
 final class Stage6bTest extends HistogramChecks {
 
     @Override

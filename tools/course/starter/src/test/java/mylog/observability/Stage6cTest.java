@@ -4,6 +4,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import proglog.course.Log;
 import proglog.course.observability.SpanChecks;
 
+/// Stage traces.
 final class Stage6cTest extends SpanChecks {
 
     @Override

@@ -2,6 +2,7 @@ package mylog.raft;
 
 import proglog.course.raft.RaftChecks;
 
+/// Stage new-leaders.
 final class Stage8tTest extends RaftChecks {
 
     Stage8tTest() {

@@ -2,6 +2,7 @@ package mylog.raft;
 
 import proglog.course.raft.SnapshotChecks;
 
+/// Stage snapshots.
 final class Stage8wTest extends SnapshotChecks {
 
     Stage8wTest() {

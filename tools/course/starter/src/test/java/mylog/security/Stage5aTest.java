@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import proglog.course.security.TlsChecks;
 
+/// Stage tls.
 final class Stage5aTest extends TlsChecks {
 
     @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import proglog.course.security.MutualTlsChecks;
 
+/// Stage mutual-tls.
 final class Stage5bTest extends MutualTlsChecks {
 
     @Override

@@ -3,6 +3,7 @@ package mylog.security;
 import io.grpc.ServerInterceptor;
 import proglog.course.security.AccessListChecks;
 
+/// Stage acl.
 final class Stage5cTest extends AccessListChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.FileChecks;
 
+/// Stage file.
 class Stage3aTest extends FileChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.SyncChecks;
 
+/// Stage power-cut.
 class Stage3bTest extends SyncChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.TornWriteChecks;
 
+/// Stage torn-write.
 class Stage3cTest extends TornWriteChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.CorruptionChecks;
 
+/// Stage checksums.
 class Stage3dTest extends CorruptionChecks {
 
     @Override

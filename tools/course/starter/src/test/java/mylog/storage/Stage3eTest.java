@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.FailingDiskChecks;
 
+/// Stage failing-disk.
 class Stage3eTest extends FailingDiskChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.IndexChecks;
 
+/// Stage index.
 class Stage3fTest extends IndexChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.SegmentChecks;
 
+/// Stage segments.
 class Stage3gTest extends SegmentChecks {
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import proglog.course.Log;
 import proglog.course.storage.GroupCommitChecks;
 
+/// Stage group-commit.
 class Stage3hTest extends GroupCommitChecks {
 
     @Override
