@@ -2,60 +2,93 @@ package proglog.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.Set;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// The files of a reader who solved every task of commit 9ac89fc7 fit today's course as they are.
+/// The files of a reader who solved every task of a release fit today's course.
 ///
-/// They are whole classes. So a member that such a class uses has to stay, also one that is not
-/// public.
+/// If one does not compile, a change has removed or renamed something that a released task's body
+/// uses. Restore that; decision 46 has the rule.
 @Tag("seconds")
 final class EarlierVersionsTest {
 
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path ARCHIVE =
-            Path.of("src/test/resources/proglog/learn/mine-9ac89fc7.zip");
+    private static final String RELEASES = "proglog.learn.ReleasedStarters#releases";
 
-    @TempDir private static Path reader;
+    // The tasks that have got methods or files since a release.
+    private static final Map<String, String> NEWER_TASKS =
+            Map.of(
+                    "81fc90d", "3.4 4.4 8a 8b 8c 8d 8e 8f 8g 10.8 10.9",
+                    "9ac89fc7", "10.8 10.9",
+                    "cd478c48", "10.8 10.9");
 
-    @BeforeAll
-    static void unpack() throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(ARCHIVE);
-                Stream<Path> files = Files.walk(zip.getPath(""))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = reader.resolve(file.toString());
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
+    @TempDir private Path reader;
+
+    @ParameterizedTest(name = "release {0}")
+    @MethodSource(RELEASES)
+    void compilesAndLinks(String release) throws IOException {
+        Workbook workbook = installed(release);
+        List<String> blank = new ArrayList<>();
+        for (Chapter chapter : workbook.course().chapters()) {
+            Overlay overlay = compiled(workbook, chapter);
+
+            assertThat(overlay.notes()).as("tasks that do not run, and unknown starters").isEmpty();
+            assertThat(MissingMembers.of(workbook.classes(chapter), chapter.classPath())).isEmpty();
+            overlay.blank().forEach(task -> blank.add(task.toString()));
         }
+        assertThat(String.join(" ", blank)).isEqualTo(NEWER_TASKS.getOrDefault(release, ""));
     }
 
-    @ParameterizedTest(name = "chapter {0}")
-    @ValueSource(strings = {"1", "3", "4", "5", "6", "7", "8", "9", "10"})
-    void compilesAndHasEveryTask(String number) {
-        Workbook workbook = new Workbook(new Course(ROOT, reader), InstantSource.system());
-        Chapter chapter = workbook.course().chapter(number);
-        Path classes = workbook.classes(chapter);
+    @Tag("slow")
+    @Timeout(1800)
+    @ParameterizedTest(name = "release {0}")
+    @MethodSource(RELEASES)
+    void passesItsTasks(String release) throws IOException {
+        Workbook workbook = installed(release);
+        List<String> failed = new ArrayList<>();
+        for (Chapter chapter : workbook.course().chapters()) {
+            Set<TaskId> blank = compiled(workbook, chapter).blank();
+            List<Exercise> written =
+                    chapter.exercises().stream()
+                            .filter(one -> !blank.contains(one.task()))
+                            .toList();
+            ClassPath classes = chapter.classPath().behind(List.of(workbook.classes(chapter)));
+            TestProcess.Outcome outcome =
+                    new TestProcess(
+                                    ReleasedStarters.ROOT,
+                                    chapter,
+                                    classes,
+                                    reader.resolve("run"),
+                                    Duration.ofMinutes(10))
+                            .run(written.stream().map(Trial::of).toList());
+            for (Exercise exercise : written) {
+                Findings findings = new Findings(exercise, outcome);
+                if (!findings.isGreen()) {
+                    failed.add(exercise.id() + " " + String.join("\n", findings.firstFailure()));
+                }
+            }
+        }
+        assertThat(failed).isEmpty();
+    }
 
-        Overlay overlay = Overlay.of(chapter, workbook.desk(chapter), _ -> true);
-        overlay.compile(chapter.classPath(), classes);
+    private Workbook installed(String release) throws IOException {
+        ReleasedStarters.install(release, reader);
+        return new Workbook(new Course(ReleasedStarters.ROOT, reader), InstantSource.system());
+    }
 
-        assertThat(overlay.blank())
-                .as("but for newer tasks")
-                .isSubsetOf(new TaskId(10, 8), new TaskId(10, 9));
-        assertThat(MissingMembers.of(classes, chapter.folder().resolve("target/classes")))
-                .as("what today's classes use, and the reader's lack")
-                .isEqualTo(List.of());
+    private static Overlay compiled(Workbook workbook, Chapter chapter) {
+        Overlay overlay = Overlay.of(chapter, workbook.desk(chapter), _ -> false);
+        overlay.compile(chapter.classPath(), workbook.classes(chapter));
+        return overlay;
     }
 }

@@ -1,62 +1,63 @@
 package proglog.learn;
 
+import java.util.ArrayList;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.AccessFlags;
+import java.lang.reflect.AccessFlag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.constantpool.MemberRefEntry;
-import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the calls that would end in a `NoSuchMethodError` when a reader's classes take the place
-/// of the reference's. Holds no state.
+/// Finds the calls that would end in a `LinkageError` when a reader's classes take the place of the
+/// reference's. Holds no state.
 final class MissingMembers {
 
     private MissingMembers() {}
 
-    /// The members that the remaining classes of `reference` use, and that the classes in `own` do
-    /// not have.
-    static List<String> of(Path own, Path reference) {
-        List<ClassModel> readers = classes(own);
-        List<ClassModel> references = classes(reference);
-        Set<String> replaced =
-                readers.stream().map(MissingMembers::outermost).collect(Collectors.toSet());
-        Set<String> lacking =
-                members(references.stream().filter(one -> replaced.contains(outermost(one))));
-        lacking.removeAll(members(readers.stream()));
-        Set<String> missing = new TreeSet<>();
-        for (ClassModel user : references) {
-            for (PoolEntry entry : user.constantPool()) {
-                if (entry instanceof MemberRefEntry used && !replaced.contains(outermost(user))) {
-                    String member = used.owner().asInternalName() + "." + used.name() + used.type();
-                    if (lacking.contains(member)) {
-                        missing.add(outermost(user) + " uses " + member);
-                    }
-                }
+    /// The members of `reference` that other classes may use, and that the classes in `own` lack or
+    /// declare with less access.
+    static List<String> of(Path own, ClassPath reference) {
+        List<String> missing = new ArrayList<>();
+        for (ClassModel readers : classes(own)) {
+            String name = readers.thisClass().asInternalName();
+            if (readers.findAttribute(Attributes.enclosingMethod()).isEmpty()) {
+                Set<String> present = members(readers);
+                reference.folders().stream()
+                        .map(folder -> folder.resolve(name + ".class"))
+                        .filter(Files::exists)
+                        .flatMap(file -> members(parse(file)).stream())
+                        .filter(member -> !present.contains(member) && !member.contains("<clinit>"))
+                        .forEach(member -> missing.add(name + ": " + member));
             }
         }
-        return List.copyOf(missing);
+        return missing;
     }
 
-    private static Set<String> members(Stream<ClassModel> types) {
+    private static Set<String> members(ClassModel type) {
         Set<String> members = new HashSet<>();
-        types.forEach(type -> {
-            String owner = type.thisClass().asInternalName() + ".";
-            type.methods().forEach(one -> members.add(owner + one.methodName() + one.methodType()));
-            type.fields().forEach(one -> members.add(owner + one.fieldName() + one.fieldType()));
-        });
+        type.interfaces().forEach(one -> members.add("implements " + one.asInternalName()));
+        type.methods()
+                .forEach(one ->
+                        add(members, one.flags(), one.methodName() + " " + one.methodType()));
+        type.fields()
+                .forEach(one -> add(members, one.flags(), one.fieldName() + " " + one.fieldType()));
         return members;
     }
 
-    private static String outermost(ClassModel type) {
-        return type.thisClass().asInternalName().replaceFirst("\\$.*", "");
+    private static void add(Set<String> members, AccessFlags flags, String signature) {
+        if (!flags.has(AccessFlag.PRIVATE) && !flags.has(AccessFlag.SYNTHETIC)) {
+            members.add(flags.has(AccessFlag.STATIC) ? "static " + signature : signature);
+            if (flags.has(AccessFlag.PUBLIC)) {
+                members.add("public " + signature);
+            }
+        }
     }
 
     private static List<ClassModel> classes(Path folder) {

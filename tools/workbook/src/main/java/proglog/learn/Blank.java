@@ -69,7 +69,8 @@ final class Blank {
     /// Whether the method in the reader's file is as blank as it was. Its task may have had another
     /// number then.
     static boolean isIn(String body) {
-        return UNWRITTEN.matcher(squeezed(withoutComments(body))).matches();
+        return body.contains(TaskId.TODO)
+                && UNWRITTEN.matcher(squeezed(withoutComments(body))).matches();
     }
 
     /// `body`, so that it has as many lines as `blank`: what stands below keeps its number.

@@ -1,11 +1,7 @@
 package proglog.learn;
 
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Puts bodies for the reference's methods into a reader's file. Immutable.
 ///
@@ -15,6 +11,31 @@ record BodyInserter(Source own, Source reference) {
 
     /// The reader's file with these bodies, by method of the reference.
     String with(Map<Method, String> bodies) {
+        Source file = own;
+        for (Method method : bodies.keySet()) {
+            file = withParametersOf(method, file);
+        }
+        return new BodyInserter(file, reference).insert(bodies);
+    }
+
+    // The reader or a later version may have renamed a parameter.
+    private static Source withParametersOf(Method asked, Source file) {
+        Method place = file.find(asked).orElse(asked);
+        if (place.variables().equals(asked.variables())) {
+            return file;
+        }
+        Map<String, String> names = new HashMap<>();
+        for (int i = 0; i < asked.variables().size(); i++) {
+            names.put(place.variables().get(i), asked.variables().get(i));
+        }
+        String text = file.text();
+        int list = text.lastIndexOf('(', place.body());
+        String renamed = Tokens.renamed(text.substring(list, place.body()), names);
+        return Source.parse(
+                file.name(), text.substring(0, list) + renamed + text.substring(place.body()));
+    }
+
+    private String insert(Map<Method, String> bodies) {
         Map<Method, String> here = new HashMap<>();
         bodies.forEach(
                 (method, body) -> own.find(method).ifPresent(place -> here.put(place, body)));
@@ -26,23 +47,6 @@ record BodyInserter(Source own, Source reference) {
             }
         }
         return own.with(here);
-    }
-
-    /// The reference's private methods that the reader has deleted, and that `bodies` call.
-    Set<Method> neededBy(Collection<String> bodies) {
-        StringBuilder code = new StringBuilder(String.join("\n", bodies));
-        Set<Method> needed = new HashSet<>();
-        List<Method> deleted =
-                reference.tasks().stream().filter(method -> !own.names(method)).toList();
-        for (int before = -1; before < needed.size(); ) { // one may call another
-            before = needed.size();
-            for (Method method : deleted) {
-                if (method.isCalledIn(code) && needed.add(method)) {
-                    code.append(reference.body(method));
-                }
-            }
-        }
-        return needed;
     }
 
     private Method lastOf(String type) {

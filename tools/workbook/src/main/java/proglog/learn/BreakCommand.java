@@ -54,7 +54,10 @@ record BreakCommand(Workbook workbook, PrintStream out) {
                         .orElseThrow(() -> Overlay.missing(chapter, file, part.method()));
         // Indented like its neighbours, or it would show.
         String body = mutant.body().replaceAll("\n(?=.)", "\n" + " ".repeat(file.indent(place)));
-        Optional<Path> kept = desk.replace(name, file.with(Map.of(place, body)));
+        Optional<Path> kept =
+                desk.replace(
+                        name,
+                        new BodyInserter(file, part.file()).with(Map.of(part.method(), body)));
         workbook.progress().put(key("kept", chapter), kept.map(Path::toString).orElse(NONE));
         workbook.progress().put(key("on", chapter), mutant.name());
     }

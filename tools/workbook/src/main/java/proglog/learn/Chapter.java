@@ -1,5 +1,6 @@
 package proglog.learn;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -171,6 +172,16 @@ final class Chapter implements Comparable<Chapter> {
             }
         }
         return references;
+    }
+
+    /// The reference's file of this name, with or without tasks.
+    Optional<Source> source(String name) {
+        return modules().stream()
+                .flatMap(module -> Folders.list(module.resolve("src/main")).stream())
+                .map(sources -> sources.resolve(name))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(file -> Source.parse(name, read(file)));
     }
 
     static List<Path> javaFiles(Path folder) {

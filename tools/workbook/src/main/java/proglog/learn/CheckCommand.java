@@ -171,6 +171,7 @@ record CheckCommand(Workbook workbook, boolean isDebugged, PrintStream out) {
         List<Path> own = new ArrayList<>();
         for (Overlay overlay : overlays) {
             Path classes = workbook.classes(overlay.chapter());
+            overlay.notes().forEach(out::println);
             overlay.compile(classPath.behind(own), classes);
             own.addFirst(classes);
         }

@@ -27,6 +27,7 @@ record ClusterCommand(Workbook workbook, PrintStream out) {
                 Overlay overlay = Overlay.of(chapter, workbook.desk(chapter), _ -> false);
                 build.ensure(chapter);
                 Path classes = folder.resolve(chapter.name());
+                overlay.notes().forEach(out::println);
                 overlay.compile(chapter.classPath().behind(own), classes);
                 own.addFirst(classes);
                 out.printf("%s: %s%n", chapter.name(), overlay.shares());

@@ -6,9 +6,13 @@ package proglog.learn;
 /// @param line counted from 1
 record CompileError(String file, long line, String message) {
 
-    /// In one line: the first two of the message say what is missing and what it is called.
     String inOneLine() {
+        return "%s:%s: %s".formatted(file, line, reason());
+    }
+
+    /// The first two lines of the message, which say what is missing and what it is called.
+    String reason() {
         String said = String.join(", ", message.lines().map(String::strip).limit(2).toList());
-        return "%s:%s: %s".formatted(file, line, said.replaceAll(": +", ": "));
+        return said.replaceAll(": +", ": ");
     }
 }

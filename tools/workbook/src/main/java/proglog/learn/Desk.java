@@ -1,5 +1,7 @@
 package proglog.learn;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +23,9 @@ final class Desk {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
 
+    private static final String RECEIVED = ".starters";
+    private static final String BYTE_ORDER_MARK = "^\uFEFF";
+
     private final Chapter chapter;
     private final Path memory;
     private final InstantSource clock;
@@ -34,6 +39,8 @@ final class Desk {
     /// The names of the Java files in `mine`.
     List<String> files() {
         return Chapter.javaFiles(chapter.mine()).stream()
+                // Editors leave files such as `._Store.java` behind.
+                .filter(file -> !file.getFileName().toString().startsWith("."))
                 .map(file -> Chapter.name(chapter.mine(), file))
                 .toList();
     }
@@ -42,7 +49,8 @@ final class Desk {
     Optional<Source> file(String name) {
         Path file = chapter.mine().resolve(name);
         return Files.isRegularFile(file)
-                ? Optional.of(Source.parse(name, Chapter.read(file)))
+                ? Optional.of(
+                        Source.parse(name, Chapter.read(file).replaceFirst(BYTE_ORDER_MARK, "")))
                 : Optional.empty();
     }
 
@@ -79,7 +87,38 @@ final class Desk {
         Files.move(draft, chapter.mine(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static void writeAll(Path folder, Map<String, String> texts) throws IOException {
+    /// The reference's members that have been written to `mine`. The list lies there too, so that
+    /// it moves with the files.
+    Fingerprints received() {
+        return Fingerprints.read(chapter.mine().resolve(RECEIVED));
+    }
+
+    private Fingerprints receivedWith(Map<String, String> texts) {
+        Fingerprints received = received();
+        for (Map.Entry<String, String> text : texts.entrySet()) {
+            Source file = Source.parse(text.getKey(), text.getValue());
+            Optional<Source> reference = chapter.source(file.name());
+            if (reference.isPresent() && file.errors().isEmpty()) {
+                Set<String> todays =
+                        reference
+                                .get()
+                                .members()
+                                .all()
+                                .map(Fingerprints::of)
+                                .collect(Collectors.toSet());
+                received =
+                        received.with(
+                                file.name(),
+                                file.members()
+                                        .all()
+                                        .filter(one -> todays.contains(Fingerprints.of(one))));
+            }
+        }
+        return received;
+    }
+
+    private void writeAll(Path folder, Map<String, String> texts) throws IOException {
+        receivedWith(texts).write(folder.resolve(RECEIVED));
         for (Map.Entry<String, String> text : texts.entrySet()) {
             write(folder.resolve(text.getKey()), text.getValue());
         }
@@ -99,7 +138,7 @@ final class Desk {
                     Files.exists(file)
                             ? Optional.of(keep(name, fresh("backups")))
                             : Optional.empty();
-            write(file, text);
+            writeAll(chapter.mine(), Map.of(name, text));
             return kept;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -57,7 +57,7 @@ public final class Main {
               hint 3.2 [n]         show the next hint, or hint number n
               solution 3.2         show the reference's method beside yours; --take copies it
               reset 3.2            restore the starter of one task, and back up your code
-              update 3             move your methods into the current starters
+              update 3             rewrite your files with today's code around your methods
               carry 8              run chapter 8's tests on your chapters 1 to 8
               break 3              plant a bug for you to find; `break 3 over` removes the bug
               cluster [command]    run Proglog on your classes: up (default), status, kill 1, down, ...

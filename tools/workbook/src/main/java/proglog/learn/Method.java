@@ -2,13 +2,13 @@ package proglog.learn;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// A method or constructor as it stands in a [Source]. Immutable.
 ///
 /// @param type the simple name of the class it is in; a nested one has its outer ones before it
 /// @param name `<init>` for a constructor
 /// @param parameters their types, as written
+/// @param variables the parameters' names
 /// @param isPrivate whether only its own file can call it
 /// @param task which task it is to write, by its `@Task`
 /// @param start where it begins: the first annotation or modifier
@@ -18,6 +18,7 @@ record Method(
         String type,
         String name,
         List<String> parameters,
+        List<String> variables,
         boolean isPrivate,
         Optional<TaskId> task,
         int start,
@@ -26,17 +27,9 @@ record Method(
 
     /// Whether `other` is what this one is elsewhere: of the same class, name and parameters.
     boolean isSame(Method other) {
-        return type.equals(other.type) && isLike(other);
-    }
-
-    /// The same, whatever the class is called.
-    boolean isLike(Method other) {
-        return name.equals(other.name) && parameters.equals(other.parameters);
-    }
-
-    /// Whether `code` calls a method of this name.
-    boolean isCalledIn(CharSequence code) {
-        return Pattern.compile("\\b%s\\(|::%s\\b".formatted(name, name)).matcher(code).find();
+        return type.equals(other.type)
+                && name.equals(other.name)
+                && parameters.equals(other.parameters);
     }
 
     /// How one would speak of it: `append(Batch, Deadline)`.

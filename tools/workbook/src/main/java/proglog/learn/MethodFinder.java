@@ -80,6 +80,9 @@ final class MethodFinder extends TreeScanner<Integer, Integer> {
                             method.getParameters().stream()
                                     .map(parameter -> parameter.getType().toString())
                                     .toList(),
+                            method.getParameters().stream()
+                                    .map(parameter -> parameter.getName().toString())
+                                    .toList(),
                             method.getModifiers().getFlags().contains(Modifier.PRIVATE),
                             task(method),
                             (int) positions.getStartPosition(unit, method),
@@ -89,7 +92,7 @@ final class MethodFinder extends TreeScanner<Integer, Integer> {
         return super.visitMethod(method, depth);
     }
 
-    private static Optional<TaskId> task(MethodTree method) {
+    static Optional<TaskId> task(MethodTree method) {
         for (AnnotationTree annotation : method.getModifiers().getAnnotations()) {
             if (annotation.getAnnotationType().toString().equals("Task")) {
                 return annotation.getArguments().stream()

@@ -1,5 +1,7 @@
 package proglog.learn;
 
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,7 @@ record RenamedType(int chapter, String before, String now) {
                             8, "SavedPositions", "proglog.consensus.positions.SavedPositions"),
                     new RenamedType(
                             8, "ReplicationSpans", "proglog.consensus.tracing.ReplicationSpans"),
+                    new RenamedType(9, "ClusterView", "ClusterMembers"),
                     new RenamedType(9, "Delivery", "BatchQueue"),
                     new RenamedType(9, "Destination", "RoutingRule"),
                     new RenamedType(9, "Parcel", "ProducerBatch"),
@@ -47,6 +50,13 @@ record RenamedType(int chapter, String before, String now) {
         return ALL.stream()
                 .filter(type -> type.chapter == chapter && type.before.equals(before))
                 .findFirst();
+    }
+
+    /// Today's names by the former ones, without the types that have only moved to another package.
+    static Map<String, String> simpleNames(int chapter) {
+        return ALL.stream()
+                .filter(type -> type.chapter == chapter && !type.now.endsWith("." + type.before))
+                .collect(Collectors.toMap(RenamedType::before, RenamedType::now));
     }
 
     /// The one that the compiler misses, if its message names one.

@@ -3,6 +3,8 @@ package proglog.learn;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
+import java.util.function.Supplier;
+import com.sun.source.util.SourcePositions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,13 +24,15 @@ import javax.tools.ToolProvider;
 /// @param name its path below a source folder, with slashes
 /// @param packageName empty when it says none
 /// @param errors what the parser does not understand
+/// @param outline cuts the file into members on demand, because few callers need them
 record Source(
         String name,
         String text,
         String packageName,
         List<Method> methods,
         List<Call> calls,
-        List<CompileError> errors) {
+        List<CompileError> errors,
+        Supplier<Member> outline) {
 
     static Source parse(String name, String text) {
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
@@ -47,8 +51,15 @@ record Source(
             MethodFinder finder = new MethodFinder(unit, Trees.instance(parser));
             finder.scan(unit, 0);
             String declared = Objects.toString(unit.getPackageName(), "");
+            SourcePositions positions = Trees.instance(parser).getSourcePositions();
             return new Source(
-                    name, text, declared, finder.found(), finder.calls(), errors(name, said));
+                    name,
+                    text,
+                    declared,
+                    finder.found(),
+                    finder.calls(),
+                    errors(name, said),
+                    () -> new MemberParser(text, unit, positions).file());
         } catch (IOException e) {
             throw new StuckException("cannot read %s: %s".formatted(name, e), e);
         }
@@ -72,11 +83,9 @@ record Source(
         return methods.stream().filter(method::isSame).findFirst();
     }
 
-    /// Whether a method of this class and name is here, whatever its parameters.
-    boolean names(Method method) {
-        return methods.stream()
-                .anyMatch(one ->
-                        one.type().equals(method.type()) && one.name().equals(method.name()));
+    /// The file as a tree of members. It must have no errors.
+    Member members() {
+        return outline.get();
     }
 
     /// Whether `method` does nothing here: it is blank, and none but its own file could call it,

@@ -3,7 +3,6 @@ package proglog.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// The reference's methods in a reader's file that has no place for some of them.
@@ -35,8 +34,6 @@ final class BodyInserterTest {
         BodyInserter inserter = new BodyInserter(own, REFERENCE);
         String body = REFERENCE.body(TWICE);
 
-        assertThat(inserter.neededBy(Set.of("{ return 2 * a; }"))).isEmpty();
-        assertThat(inserter.neededBy(Set.of(body))).containsExactly(ADD);
         assertThat(inserter.with(Map.of(TWICE, body, ADD, REFERENCE.body(ADD))))
                 .isEqualTo(
                         """

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.learn.ToyCourse.MINE;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,14 +76,13 @@ final class OlderFilesTest {
     @Test
     void giveTheirMethodsToTheStartersOfToday() throws IOException {
         toy.solve("3.2", "return plus(a, a);");
-        String older =
+        toy.write(
+                MINE,
                 toy.read(MINE)
-                        .replace("class Calc {", "class Sums { static Gone gone;")
+                        .replace("3.2", "3.7")
                         .replaceFirst(
                                 "}\\s*$",
-                                "\n    static int plus(int a, int b) { return a + b; }\n}");
-        Files.delete(root.resolve(MINE));
-        toy.write("ch03-toy/mine/proglog/toy/Sums.java", older);
+                                "\n    static int plus(int a, int b) { return a + b; }\n}"));
 
         assertThat(toy.learn("update", "3"))
                 .startsWith("0\nyour previous files are saved in ")
@@ -93,7 +91,7 @@ final class OlderFilesTest {
                             + "ch03-toy/mine holds the current starters, with what you wrote for"
                             + " 3.2\n");
 
-        assertThat(root.resolve("ch03-toy/mine/proglog/toy/Sums.java")).doesNotExist();
+        assertThat(toy.read(MINE)).doesNotContain("3.7");
         assertThat(toy.read(MINE)).contains("TODO task 3.1", "return plus(a, a);", "int plus(");
         assertThat(toy.learn("check", "3.2")).startsWith("0\n");
     }
