@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The projects that earlier versions made get today's stages. That of commit cd478c48 has chapter
-/// 1 solved. That of commit 909aef46 has every model answer.
+/// 1 solved. That of commit 909aef46 has every model answer. That of commit 92571253 is on the main
+/// road, and solved up to Raft.
 @Tag("seconds")
 final class EarlierProjectTest {
 
@@ -28,8 +29,13 @@ final class EarlierProjectTest {
     @TempDir private Path reader;
 
     @ParameterizedTest(name = "commit {0}")
-    @CsvSource({"cd478c48, next: stage file", "909aef46, next: stage snapshots"})
-    void getsTheNewStagesAndKeepsEveryLine(String commit, String next) throws IOException {
+    @CsvSource({
+        "cd478c48, full, next: stage file",
+        "909aef46, full, next: stage snapshots",
+        "92571253, main, next: stage elections"
+    })
+    void getsTheNewStagesAndKeepsEveryLine(String commit, String road, String next)
+            throws IOException {
         Path archive = ARCHIVES.resolve("project-" + commit + ".zip");
         try (FileSystem zip = FileSystems.newFileSystem(archive)) {
             Folders.copy(zip.getPath("/"), reader);
@@ -49,7 +55,7 @@ final class EarlierProjectTest {
         assertThat(newer).allSatisfy(stage -> assertThat(said).contains(stage.shortName()));
         assertThat(said).contains(next);
         assertThat(Files.readString(project.folder().resolve("pom.xml"))).contains("--add-opens");
-        assertThat(learn("status")).contains("the full road").contains(" 1[####]");
+        assertThat(learn("status")).contains(road + " road: ").contains(" 1[####]");
         assertThat(learn("update")).contains("files that were missing: 0\n");
 
         Chapter last = project.stages().getLast().chapter();
