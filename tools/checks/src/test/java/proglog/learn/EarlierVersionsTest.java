@@ -2,6 +2,7 @@ package proglog.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.TreeMap;
 import java.time.Duration;
 import java.util.Map;
 import java.util.ArrayList;
@@ -32,6 +33,10 @@ final class EarlierVersionsTest {
                     "9ac89fc7", "10.8 10.9",
                     "cd478c48", "10.8 10.9");
 
+    // Since the second release, these tasks ask for other messages and for IPv6 addresses.
+    private static final Map<String, Set<String>> STRICTER_TASKS =
+            Map.of("81fc90d", Set.of("5.3", "7.2", "10.1"));
+
     @TempDir private Path reader;
 
     @ParameterizedTest(name = "release {0}")
@@ -55,7 +60,7 @@ final class EarlierVersionsTest {
     @MethodSource(RELEASES)
     void passesItsTasks(String release) throws IOException {
         Workbook workbook = installed(release);
-        List<String> failed = new ArrayList<>();
+        Map<String, List<String>> failed = new TreeMap<>();
         for (Chapter chapter : workbook.course().chapters()) {
             Set<TaskId> blank = compiled(workbook, chapter).blank();
             List<Exercise> written =
@@ -74,11 +79,13 @@ final class EarlierVersionsTest {
             for (Exercise exercise : written) {
                 Findings findings = new Findings(exercise, outcome);
                 if (!findings.isGreen()) {
-                    failed.add(exercise.id() + " " + String.join("\n", findings.firstFailure()));
+                    failed.put(exercise.id(), findings.firstFailure());
                 }
             }
         }
-        assertThat(failed).isEmpty();
+        assertThat(failed.keySet())
+                .as("%s", failed)
+                .isEqualTo(STRICTER_TASKS.getOrDefault(release, Set.of()));
     }
 
     private Workbook installed(String release) throws IOException {
