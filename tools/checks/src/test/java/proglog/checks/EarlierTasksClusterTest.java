@@ -53,6 +53,7 @@ final class EarlierTasksClusterTest {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("PROGLOG_LEARN", directory.resolve("reader").toString());
         environment.put("PROGLOG_CLUSTER_DIR", directory.resolve("cluster").toString());
+        environment.put("PROGLOG_ENGINE", "jraft"); // the course's Raft has no topics
         environment.put("PROGLOG_PORT", String.valueOf(FreePorts.firstOfARow()));
 
         run("learn", "cluster");

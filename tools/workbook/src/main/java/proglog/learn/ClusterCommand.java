@@ -55,6 +55,9 @@ record ClusterCommand(Workbook workbook, PrintStream out) {
                         && (hasRaft || course.chapters().stream().anyMatch(this::hasWrittenRaft));
         if (isOnOwnRaft) {
             out.println("engine course: your Raft elects the leader");
+            out.printf(
+                    "this engine has no topics; for those, start a new cluster with %s=jraft%n",
+                    ENGINE);
         }
         out.flush();
         return proglog(words, own, isOnOwnRaft ? Map.of(ENGINE, "course") : Map.of());

@@ -3,7 +3,6 @@ package proglog.learn;
 import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,7 +22,7 @@ record ReadersFile(Source source, Member root, Set<String> given) {
             if (!source.errors().isEmpty()) {
                 throw new StuckException(Overlay.notJava(chapter, source.errors().getFirst()));
             }
-            files.add(of(source, released, received));
+            files.add(Renaming.withTodaysObject(of(source, released, received)));
         }
         return files;
     }
@@ -66,9 +65,9 @@ record ReadersFile(Source source, Member root, Set<String> given) {
                 && root.members().stream().noneMatch(one -> one.hasMembers() && one.isAmong(used));
     }
 
-    /// The same under another name, and with other names in its code.
-    ReadersFile renamed(String name, Map<String, String> names) {
-        Source renamed = Source.parse(name, Tokens.renamed(source.text(), names));
+    /// The same under another name, and with a `text` that has the same members in the same order.
+    ReadersFile renamed(String name, String text) {
+        Source renamed = Source.parse(name, text);
         Member renamedRoot = renamed.members();
         List<Member> before = root.all().toList();
         List<Member> after = renamedRoot.all().toList();

@@ -8,8 +8,7 @@ import java.util.ArrayList;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Gives today's names to the files of a chapter that are older than a [RenamedType]. Holds no
-/// state.
+/// Gives today's names to the code of the first two releases. Holds no state.
 final class Renaming {
 
     // The members that were renamed together with those types, by the class whose tasks use them.
@@ -32,6 +31,26 @@ final class Renaming {
 
     private Renaming() {}
 
+    /// Before there were topics, the object of every call was `EVERYTHING`. A `Permit` of that time
+    /// would apply the default log's permissions to topics.
+    static ReadersFile withTodaysObject(ReadersFile file) {
+        boolean predatesTopics =
+                file.name().equals("proglog/security/Permit.java")
+                        && file.root()
+                                .all()
+                                .anyMatch(one ->
+                                        !file.isWritten(one)
+                                                && one.uses().all().contains("EVERYTHING"));
+        return predatesTopics
+                ? file.renamed(
+                        file.name(),
+                        file.source()
+                                .text()
+                                .replaceAll("(?<!\\.)Authorizer\\.EVERYTHING", "access.object()"))
+                : file;
+    }
+
+    /// The files of a chapter with new names, if they are older than a [RenamedType].
     static List<ReadersFile> applyTo(Chapter chapter, List<ReadersFile> files) {
         Map<String, String> types = RenamedType.simpleNames(chapter.number());
         if (files.stream().noneMatch(file -> hasFormerName(file, types.keySet()))) {
@@ -48,7 +67,7 @@ final class Renaming {
             }
             Map<String, String> names = new HashMap<>(types);
             names.putAll(MEMBERS.getOrDefault(file.name().replaceAll(".*/|\\.java", ""), Map.of()));
-            renamed.add(file.renamed(name, names));
+            renamed.add(file.renamed(name, Tokens.renamed(file.source().text(), names)));
         }
         return renamed;
     }
