@@ -214,7 +214,7 @@ public final class Logs {
     public void delete(String name) {
         if (name.equals(GROUPS)) { // a server of an earlier version would delete it
             throw new IllegalArgumentException(
-                    "'%1$s' is internal: it holds the committed offsets of all consumer groups. Delete single groups with proglog groups; if the log is lost: proglog topic delete %1$s --discard-group-offsets"
+                    "'%1$s' is internal: it holds the committed offsets of all consumer groups. Delete single groups with proglog groups; if the partition is lost: proglog topic delete %1$s --discard-group-offsets"
                             .formatted(name));
         }
         delete(name, DeleteLogRequest.getDefaultInstance());

@@ -69,7 +69,7 @@ final class RebalanceCommand extends ClientCommand {
             description =
                     "Bytes to move per second, on average: each move delays the next one by its"
                             + " size. While clients append, the nodes' catch-up-rate also limits"
-                            + " each single copy. Default: 50MiB.")
+                            + " each single move. Default: 50MiB.")
     private String rate = "50MiB";
 
     @Option(

@@ -94,10 +94,7 @@ final class PartitionCommands {
             name = "create",
             hidden = true,
             mixinStandardHelpOptions = true,
-            description =
-                    "Creates a log with three replicas, and returns when the log"
-                            + " accepts appends. The retention defaults to the nodes' settings.",
-            footer = "%n./proglog topic create replaces this command.")
+            description = "./proglog topic create replaces this command.")
     private static final class Create extends OfOneLog {
 
         @Mixin private TopicOptions options = new TopicOptions();
@@ -199,10 +196,7 @@ final class PartitionCommands {
             name = "configure",
             hidden = true,
             mixinStandardHelpOptions = true,
-            description =
-                    "Changes the settings of a log in all its partitions, without"
-                            + " interrupting appends.",
-            footer = "%n./proglog topic configure replaces this command.")
+            description = "./proglog topic configure replaces this command.")
     private static final class Configure extends OfOneLog {
 
         @Mixin private TopicOptions.Change options = new TopicOptions.Change();
@@ -222,20 +216,13 @@ final class PartitionCommands {
             name = "delete",
             hidden = true,
             mixinStandardHelpOptions = true,
-            description =
-                    "Deletes a log with its records, positions and further partitions."
-                            + " A log that has records needs --yes.",
-            footer = "%n./proglog topic delete replaces this command.")
+            description = "./proglog topic delete replaces this command.")
     private static final class Delete extends OfOneLog {
 
         @Option(names = "--yes", description = "Delete the log even if it has records.")
         private boolean isConfirmed;
 
-        @Option(
-                names = "--discard-group-offsets",
-                description =
-                        "Delete the internal log kafka:groups after its replicas are lost."
-                                + " All consumer groups lose their committed offsets.")
+        @Option(names = "--discard-group-offsets", description = "As for topic delete.")
         private boolean discardsOffsets;
 
         Delete(CommandContext context) {

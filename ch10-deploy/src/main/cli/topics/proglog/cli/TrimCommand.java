@@ -16,10 +16,7 @@ import proglog.logs.v1.ListLogsResponse;
         name = "trim",
         hidden = true,
         mixinStandardHelpOptions = true,
-        description =
-                "Permanently deletes the oldest records of a log, which is one partition, and frees"
-                        + " their disk space. The other records keep their offsets.",
-        footer = "%n./proglog topic trim replaces this command.")
+        description = "./proglog topic trim replaces this command.")
 final class TrimCommand extends ClientCommand {
 
     @Parameters(paramLabel = "<name>", description = "The name of the log.")
