@@ -27,7 +27,7 @@ public final class Node implements RunningNode {
     private Node(NodeConfig config, Replica replica) throws IOException {
         this.replica = replica;
         String tag = Admission.tag(config.self());
-        // After stage 7e, your Gossip can take the place of Roster.
+        // After stage udp, your Gossip can take the place of Roster.
         gossip = Roster.start(config.self().name(), config.gossipPort(), config.seeds(), tag);
         admission = Admission.start(replica.raft(), gossip);
     }

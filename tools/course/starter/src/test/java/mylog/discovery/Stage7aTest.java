@@ -3,7 +3,7 @@ package mylog.discovery;
 import proglog.course.GossipProtocol;
 import proglog.course.discovery.HeartbeatChecks;
 
-/// Stage 7a: join through a seed, and notice a death.
+/// Stage heartbeats: join through a seed, and notice a death.
 final class Stage7aTest extends HeartbeatChecks {
 
     @Override

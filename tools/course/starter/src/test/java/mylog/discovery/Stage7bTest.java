@@ -3,7 +3,7 @@ package mylog.discovery;
 import proglog.course.GossipProtocol;
 import proglog.course.discovery.ProbeChecks;
 
-/// Stage 7b: probe, and ask others to probe.
+/// Stage indirect-probes: probe, and ask others to probe.
 final class Stage7bTest extends ProbeChecks {
 
     @Override

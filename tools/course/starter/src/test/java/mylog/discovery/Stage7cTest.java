@@ -3,7 +3,7 @@ package mylog.discovery;
 import proglog.course.GossipProtocol;
 import proglog.course.discovery.SuspicionChecks;
 
-/// Stage 7c: suspect, and refute.
+/// Stage suspicion: suspect, and refute.
 final class Stage7cTest extends SuspicionChecks {
 
     @Override

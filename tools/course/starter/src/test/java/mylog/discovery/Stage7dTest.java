@@ -3,7 +3,7 @@ package mylog.discovery;
 import proglog.course.GossipProtocol;
 import proglog.course.discovery.ComebackChecks;
 
-/// Stage 7d: come back from the dead.
+/// Stage comeback: come back from the dead.
 final class Stage7dTest extends ComebackChecks {
 
     @Override

@@ -3,7 +3,7 @@ package mylog.discovery;
 import proglog.course.GossipNode;
 import proglog.course.discovery.UdpChecks;
 
-/// Stage 7e: gossip over UDP.
+/// Stage udp: gossip over UDP.
 final class Stage7eTest extends UdpChecks {
 
     @Override

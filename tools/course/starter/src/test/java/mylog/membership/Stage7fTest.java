@@ -4,7 +4,7 @@ import java.time.Duration;
 import proglog.course.GossipNode;
 import proglog.course.discovery.AtomixChecks;
 
-/// Stage 7f: put Atomix behind the same interface.
+/// Stage atomix-gossip: put Atomix behind the same interface.
 final class Stage7fTest extends AtomixChecks {
 
     @Override
