@@ -34,7 +34,7 @@ final class Progress {
     }
 
     private void change(Consumer<Properties> change) {
-        try (Turn _ = Turn.take(file.resolveSibling(""), "write", System.err)) {
+        try (Turn _ = Turn.take(file.resolveSibling(""), "write")) {
             Properties all = read();
             change.accept(all);
             write(all);

@@ -68,7 +68,7 @@ record ProjectCompiler(CourseLibrary library, Path target, Compilation compilati
 
     private Path compiled(String name, Supplier<ProjectFiles> sources, ClassPath classPath) {
         Path folder = target.resolve(name);
-        try (Turn _ = Turn.take(target, "compilation", System.err)) {
+        try (Turn _ = Turn.take(target, "compilation")) {
             if (isCurrent(folder)) {
                 return Folders.used(folder);
             }

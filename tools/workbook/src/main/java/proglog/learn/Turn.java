@@ -41,6 +41,11 @@ final class Turn implements AutoCloseable {
         return take(folder, work, out, PATIENCE);
     }
 
+    /// The same, which says it on standard error.
+    static Turn take(Path folder, String work) {
+        return take(folder, work, System.err);
+    }
+
     static Turn take(Path folder, String work, PrintStream out, Duration patience) {
         Path claim =
                 Folders.made(folder.resolve("turns", work))

@@ -52,8 +52,8 @@ final class TurnTest {
 
     @Test
     void lastsUntilTheOutermostIsClosed() {
-        try (Turn _ = Turn.take(root, "build", System.out)) {
-            Turn.take(root, "build", System.out).close();
+        try (Turn _ = Turn.take(root, "build")) {
+            Turn.take(root, "build").close();
 
             assertThat(root.resolve("turns/build")).isNotEmptyDirectory();
         }
