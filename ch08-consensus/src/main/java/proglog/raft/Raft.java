@@ -66,13 +66,8 @@ public final class Raft implements RaftCore {
     @Override
     public void receive(Message message) {
         CallNumbers.received(message, state.currentTerm())
-                .filter(this::counts)
+                .filter(rules.role()::heeds)
                 .ifPresent(rules::receive);
-    }
-
-    private boolean counts(Message message) {
-        return !(rules.role() instanceof Leading leading
-                && leading.change().isOfEarlierStay(message));
     }
 
     /// Appends a command if this server is the leader, and returns its index. The command takes

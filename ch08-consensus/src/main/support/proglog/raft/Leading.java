@@ -37,6 +37,11 @@ final class Leading implements ServerRole {
         return change;
     }
 
+    @Override
+    public boolean heeds(Message message) {
+        return !change.isOfEarlierStay(message);
+    }
+
     boolean takesProposals() {
         return transfer.filter(LeaderHandover::isUnderWay).isEmpty();
     }

@@ -8,4 +8,9 @@ package proglog.raft;
 ///      ▲                      │                                 │                         │
 ///      └──────────────────────┴── a leader, or a higher term ───┴─────────────────────────┘
 /// ```
-sealed interface ServerRole permits Follower, PreCandidate, Candidate, Leading {}
+sealed interface ServerRole permits Follower, PreCandidate, Candidate, Leading {
+    /// Whether `message` goes on to the rules, or is dropped.
+    default boolean heeds(Message message) {
+        return true;
+    }
+}
