@@ -72,6 +72,16 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
     }
 
     @Test
+    void aNewNodeStartsAtTheAddressOfADeadSeed() {
+        withFiveMembers(run -> {
+            crash(run, "a");
+            run.network.handOver("a", "f");
+            run.start("f", "tag of f");
+            run.settle("Try a seed again when the member at its address has been dropped.");
+        });
+    }
+
+    @Test
     void theLastNodeDropsAllOthers() {
         withFiveMembers(run -> {
             List.of("a", "b").forEach(run::kill);

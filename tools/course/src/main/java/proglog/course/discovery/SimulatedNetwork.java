@@ -86,6 +86,14 @@ final class SimulatedNetwork {
         addresses.remove(name);
     }
 
+    /// Gives the address of `name`, which has crashed, to `heir` for its next start.
+    void handOver(String name, String heir) {
+        tell(heir + " gets the address that " + name + " had");
+        InetSocketAddress address = Objects.requireNonNull(addresses.remove(name));
+        addresses.put(heir, address);
+        names.put(address, heir);
+    }
+
     /// A paused node gets no ticks, and its packets wait for it.
     void pause(String name, boolean isPaused) {
         Objects.requireNonNull(running.get(name)).isPaused = isPaused;

@@ -22,7 +22,7 @@ public abstract class ProtoChecks {
 
     private static final ServiceDescriptor OURS = describe(LogGrpc.getServiceDescriptor());
 
-    /// The lesson's table: a message, and then its fields.
+    /// What the starter gives and the lesson asks for: a message, and then its fields.
     private static final List<String> MESSAGES =
             List.of(
                     "Record value offset",
@@ -55,6 +55,19 @@ public abstract class ProtoChecks {
     }
 
     @Test
+    void keepsWhatTheStarterGives() {
+        for (String name : List.of("Produce", "GetServers")) {
+            if (theirs().findMethodByName(name) == null) {
+                throw new Story(
+                        "log.proto lacks the method " + name + ", which the lesson takes as given.",
+                        List.of(),
+                        "Copy it and the given messages from"
+                            + " tools/course/starter/src/main/proto/log.proto.");
+            }
+        }
+    }
+
+    @Test
     void hasEveryMethod() {
         for (MethodDescriptor ours : OURS.getMethods()) {
             MethodDescriptor found = theirs().findMethodByName(ours.getName());
@@ -80,7 +93,8 @@ public abstract class ProtoChecks {
                         declaration(ours.findFieldByName(name)),
                         found == null ? "nothing" : declaration(found),
                         "On the wire a field is only its number and its bytes, so both sides must"
-                                + " agree on number and type.");
+                            + " agree on number and type. The number is its first byte, divided by"
+                            + " 8.");
             }
         }
     }

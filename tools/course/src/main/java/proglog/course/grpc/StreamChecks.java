@@ -217,6 +217,57 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
+    void skipsNoRecordOfABatchThatCannotBeRead() throws Exception {
+        for (Failure failure : Failure.all()) {
+            try (Scene scene = start()) {
+                scene.fill("a");
+                var consumer =
+                        scene.call(
+                                getConsumeStreamMethod(),
+                                consume(0).toBuilder().setMaxBatchBytes(100).build());
+                consumer.next(EACH_RECORD);
+                failure.happenOn(scene, "b");
+                scene.fill("b", "c");
+                consumer.expectEnd(
+                        failure.code(), "A failure ends a stream of batches, too. " + TRANSLATE);
+            }
+        }
+    }
+
+    @Test
+    void keepsAStreamOpenWhileOthersFailOrLeave() throws Exception {
+        String advice =
+                "All streams share the service and its log. Keep a stream's state in an object of"
+                    + " its own, and end nothing else with it.";
+        try (Scene scene = start()) {
+            var staying = scene.open(getProduceStreamMethod()).askForAll();
+            staying.send(produceRecord("a")).expect(produced(0, 1), IN_ORDER);
+            var follower = scene.call(getConsumeStreamMethod(), consume(3));
+            scene.step("a second producer opened a stream");
+            scene.open(getProduceStreamMethod())
+                    .askForAll()
+                    .send(produceValues())
+                    .expectEnd(Status.Code.INVALID_ARGUMENT, TRANSLATE);
+            scene.step("the first producer went on");
+            staying.send(produceRecord("b")).expect(produced(1, 1), advice);
+
+            scene.step("a third producer opened a stream");
+            long cancellations = scene.watch.cancellations.get();
+            var producer = scene.open(getProduceStreamMethod()).askForAll();
+            producer.send(produceRecord("c")).expect(produced(2, 1), advice);
+            producer.cancel();
+            scene.within(Scene.LIMIT, () -> scene.watch.cancellations.get() > cancellations);
+            scene.step("that producer went away, and a second consumer came");
+            scene.call(getConsumeStreamMethod(), consume(2))
+                    .expect(consumed(2, "c"), advice)
+                    .cancel();
+            scene.step("that consumer went away, and the first producer went on");
+            staying.send(produceRecord("d")).expect(produced(3, 1), advice);
+            follower.expect(consumed(3, "d"), advice);
+        }
+    }
+
+    @Test
     void storesEachRequestWithOneAppend() throws Exception {
         try (Scene scene = startWithARival()) {
             scene.open(getProduceStreamMethod())

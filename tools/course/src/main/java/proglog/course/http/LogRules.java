@@ -46,6 +46,7 @@ public enum LogRules {
                             List.of(
                                     WaitChecks::returnsFalseWhenTheTimeIsUp,
                                     WaitChecks::goesOnWaitingForALaterOffset,
+                                    WaitChecks::wakesAReaderAfterOthersHaveGivenUp,
                                     WaitChecks::keepsItsTimeoutWhileOtherRecordsArrive,
                                     WaitChecks::missesNoAppendThatComesAsItBeginsToWait));
         }

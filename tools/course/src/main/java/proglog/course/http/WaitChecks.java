@@ -143,6 +143,23 @@ public abstract class WaitChecks {
     }
 
     @Test
+    void wakesAReaderAfterOthersHaveGivenUp() throws Exception {
+        String advice =
+                "Several readers may wait for one record. Does a reader that gives up remove"
+                    + " something that the others still need, or keep the lock?";
+        Log log = newLog();
+        Actor<Boolean> patient = waiting(log, 0);
+        expect(false, await(log, 0, Duration.ofMillis(5)), LOOP);
+        steps.add("the time of that second reader ran out");
+        Thread interrupted = waiting(log, 0).thread();
+        interrupted.interrupt();
+        interrupted.join(2_000);
+        steps.add("that third reader was interrupted");
+        append(log);
+        expect(true, patient, advice);
+    }
+
+    @Test
     void sleepsWhileNothingHappens() throws Exception {
         Actor<Boolean> reader = waiting(newLog(), 0);
         for (int wakeUps = 0; wakeUps < 3; wakeUps++) { // two may be spurious

@@ -4,7 +4,10 @@ import static proglog.course.ListLog.FAR;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Scope;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
@@ -112,6 +115,28 @@ public abstract class SpanChecks extends ObservedLogChecks {
             throw story(
                     "The appends got the offsets 0 and 1, but their spans say " + offsets + ".",
                     "Take the offset that the inner append returns, not end().");
+        }
+    }
+
+    @Test
+    void anAppendThatIsNotSampledIsStillMeasured() throws IOException {
+        Log log = observed();
+        SpanContext unsampled =
+                SpanContext.create(
+                        "a".repeat(32),
+                        "b".repeat(16),
+                        TraceFlags.getDefault(),
+                        TraceState.getDefault());
+        step("An append runs in a trace that is not sampled.");
+        during(Span.wrap(unsampled), () -> log.append(values(1)));
+        for (String name : List.of("mylog.records", "mylog.append.duration")) {
+            if (metrics(name).isEmpty()) {
+                step(metricNames());
+                throw story(
+                        name + " has missed the append.",
+                        "Only traces are sampled. Count and time an append whether or not its span"
+                            + " is recorded.");
+            }
         }
     }
 

@@ -59,6 +59,9 @@ public abstract class AccessListChecks {
                     PERMISSION_DENIED,
                     "Only the first word of a line is a name.");
         }
+        try (Guarded server = serve(ours.server(), "Root produce")) {
+            server.expect(root, ONE, PERMISSION_DENIED, "Root is not root, in the list either.");
+        }
         try (Guarded server = serve(ours.server(), "")) {
             server.expect(root, ONE, PERMISSION_DENIED, "An empty list allows nothing.");
         }

@@ -6,6 +6,7 @@ import static proglog.course.security.Role.SERVER;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -56,6 +57,23 @@ public abstract class AuthorityChecks extends CertificateChecks {
                 ours.certificate("ca").getCriticalExtensionOIDs().contains("2.5.29.19"),
                 "Strict clients reject ca.pem, because its basic constraints are not critical.",
                 "Pass true as the second argument of addExtension.");
+    }
+
+    @Test
+    void issuesWithTheCaOfItsDirectory(@TempDir Path moved, @TempDir Path other) throws Exception {
+        for (String file : List.of("ca.pem", "ca-key.pem")) {
+            Files.move(ours.folder().resolve(file), moved.resolve(file));
+        }
+        ours = new Authority(moved);
+        create.run(other, now);
+        steps.add("The CA's two files move to a new directory. Another CA is created elsewhere.");
+        issue("localhost", SERVER, HERE);
+        steps.add("A client that trusts the moved ca.pem calls that server.");
+        require(
+                call(ours.server("localhost"), ours.stranger(), "localhost"),
+                "The certificate is not signed by the CA in its directory.",
+                "issue may run in another process than create. Read ca.pem and ca-key.pem each"
+                    + " time.");
     }
 
     @Test

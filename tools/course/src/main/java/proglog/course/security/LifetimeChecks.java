@@ -38,17 +38,29 @@ public abstract class LifetimeChecks extends CertificateChecks {
         makeAll(far);
         steps.clear();
         for (String name : ALL) {
-            Instant from = ours.certificate(name).getNotBefore().toInstant();
-            Instant until = ours.certificate(name).getNotAfter().toInstant();
-            long early = Duration.between(from, now).toMinutes();
-            Instant end = now.plus(Duration.ofDays(name.equals("ca") ? 3650 : 90));
-            steps.add(
-                    "Made at %s, %s.pem is valid from %s to %s.".formatted(now, name, from, until));
-            require(
-                    early >= 5 && early <= 60 && Duration.between(end, until).abs().toHours() <= 1,
-                    name + ".pem has the wrong validity period.",
-                    advice);
+            requireItsPeriod(name, advice);
         }
+    }
+
+    @Test
+    void aLeafCountsFromTheDayOfItsIssue() throws Exception {
+        now = now.plus(Duration.ofDays(365));
+        steps.add("A year passes.");
+        issue("late", CLIENT, List.of());
+        requireItsPeriod(
+                "late", "Count from the now that issue is given, not from the CA's dates.");
+    }
+
+    private void requireItsPeriod(String name, String advice) throws Exception {
+        Instant from = ours.certificate(name).getNotBefore().toInstant();
+        Instant until = ours.certificate(name).getNotAfter().toInstant();
+        long early = Duration.between(from, now).toMinutes();
+        Instant end = now.plus(Duration.ofDays(name.equals("ca") ? 3650 : 90));
+        steps.add("Made at %s, %s.pem is valid from %s to %s.".formatted(now, name, from, until));
+        require(
+                early >= 5 && early <= 60 && Duration.between(end, until).abs().toHours() <= 1,
+                name + ".pem has the wrong validity period.",
+                advice);
     }
 
     @Test

@@ -18,7 +18,16 @@ public abstract class PurposeChecks extends CertificateChecks {
 
     @Test
     void aServerIsAcceptedAsItsHostsOnly() throws Exception {
-        issue("far", SERVER, List.of("log.example", "127.0.0.2", "::1", "www.log.example"));
+        requireItsHostsOnly(SERVER);
+    }
+
+    @Test
+    void aPeerIsAcceptedAsItsHostsOnly() throws Exception {
+        requireItsHostsOnly(Role.PEER);
+    }
+
+    private void requireItsHostsOnly(Role role) throws Exception {
+        issue("far", role, List.of("log.example", "127.0.0.2", "::1", "www.log.example"));
         for (String host : List.of("log.example", "127.0.0.2", "[::1]", "www.log.example")) {
             steps.add("A client calls " + host + ", and the server shows far.pem.");
             require(

@@ -1,9 +1,10 @@
 package proglog.course.storage;
 
+import java.time.Duration;
 import java.util.List;
 import proglog.course.disk.Faults;
-import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
+import proglog.course.disk.PowerCut;
 
 /// Lets each sync of a few appends fail in turn, and fills the disk at each of their writes.
 ///
@@ -48,6 +49,31 @@ record Failures(Subject subject, Names names, List<String> values) {
         }
     }
 
+    /// Kills a log that has the values, and lets each sync of the next `open` fail in turn.
+    void failEachSyncOfOpen() {
+        String advice =
+                "What open has found may not be on the disk. Does open pass on the IOException of"
+                    + " each sync that it makes?";
+        Moment killed;
+        try (Run run = subject.onNewDisk(advice)) {
+            run.open();
+            values.forEach(run::append);
+            killed = run.now().killed();
+        }
+        for (int number = 1; ; number++) {
+            try (Run run = subject.at(killed, advice)) {
+                run.disk().faults().failSync(number);
+                boolean isOpen = run.tryOpen();
+                if (!run.disk().faults().hasStruck()) {
+                    return;
+                }
+                if (isOpen) {
+                    throw run.story("open returns a log although a sync has failed.");
+                }
+            }
+        }
+    }
+
     void fillUpAtEachWrite() {
         for (int number = 1; fillUp(number); ) {
             number++;
@@ -83,6 +109,16 @@ record Failures(Subject subject, Names names, List<String> values) {
     /// What the log shows now must also survive a power cut.
     private void verify(Run run, String advice) {
         List<String> shown = run.verify();
+        int end = shown.size();
+        if (run.read(end).isPresent() || run.await(end, Duration.ZERO)) {
+            run.history()
+                    .say("end() is %s, but read or await finds a record there.".formatted(end));
+            throw run.history()
+                    .story(
+                            "The log shows a record of an append that has failed.",
+                            "A frame may be in the file and not be synced. Do read and await stop"
+                                + " at end()?");
+        }
         Moment now = run.now();
         if (shown.size() > now.history().end()) {
             now.history().say("end() is " + shown.size() + ", and all records can be read.");

@@ -1,5 +1,6 @@
 package proglog.course.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -7,8 +8,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.Operation;
-import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
+import proglog.course.disk.PowerCut;
+import proglog.course.disk.Tear;
 
 /// Stage 3g: many files, and the sync of their names.
 public abstract class SegmentChecks extends StorageChecks {
@@ -104,7 +106,24 @@ public abstract class SegmentChecks extends StorageChecks {
             run.stop();
             middle.retainAll(run.disk().contents().keySet());
             middle.forEach(new Damage(subject, run.now(), GAP)::delete);
+            for (Moment torn : tearAnAppend(run)) {
+                middle.forEach(new Damage(subject, torn, GAP)::delete);
+            }
         }
+    }
+
+    private static List<Moment> tearAnAppend(Run run) {
+        run.open();
+        run.keepMoments();
+        run.append("apple");
+        List<Moment> torn = new ArrayList<>();
+        for (Moment moment : run.moments()) {
+            moment.disk()
+                    .unsyncedBytes()
+                    .forEach((file, bytes) ->
+                            torn.add(moment.after(PowerCut.tearing(file, Tear.PREFIX, bytes / 2))));
+        }
+        return torn;
     }
 
     @Test
@@ -121,6 +140,7 @@ public abstract class SegmentChecks extends StorageChecks {
     void survivesAFailureWhileItBeginsASegment() {
         Failures failures = new Failures(subject(TINY_SEGMENT_BYTES), Names.NONE, FILLING);
         failures.failEachSync();
+        failures.failEachSyncOfOpen();
         failures.fillUpAtEachWrite();
     }
 

@@ -3,11 +3,12 @@ package proglog.course.storage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.Faults;
-import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
+import proglog.course.disk.PowerCut;
 
 /// Stage 3b: a power cut loses what was not synced.
 public abstract class SyncChecks extends StorageChecks {
@@ -31,6 +32,13 @@ public abstract class SyncChecks extends StorageChecks {
 
     @Test
     void showsNoRecordBeforeItIsSynced() {
+        // One at a time: a call that waits for the sync would hide what the next one sees.
+        lookDuringASync("end()", run -> run.end() > 1);
+        lookDuringASync("await(1)", run -> run.await(1, Duration.ZERO));
+        lookDuringASync("read(1)", run -> run.read(1).isPresent());
+    }
+
+    private void lookDuringASync(String call, Predicate<Run> sees) {
         String advice = "Write, then sync, and only then let read, end and await see the record.";
         try (Run run = subject().onNewDisk(advice)) {
             run.open();
@@ -39,11 +47,7 @@ public abstract class SyncChecks extends StorageChecks {
             faults.holdSyncs(1);
             Caller<Boolean> writer = Caller.start(() -> run.tryAppend("berry"));
             writer.awaitOrDone(faults::holdsASync);
-            Caller<Boolean> reader =
-                    Caller.start(() ->
-                            run.end() > 1
-                                    || run.await(1, Duration.ZERO)
-                                    || run.read(1).isPresent());
+            Caller<Boolean> reader = Caller.start(() -> sees.test(run));
             reader.awaitBlocked();
             // A reader may also wait for the sync. It has then seen nothing.
             Moment during = run.now();
@@ -53,7 +57,7 @@ public abstract class SyncChecks extends StorageChecks {
             reader.result();
             if (hasSeen) {
                 during.history()
-                        .say("While the sync runs, another thread sees a record at offset 1.");
+                        .say("While the sync runs, " + call + " shows a record at offset 1.");
                 during.history().acknowledge(1, List.of("berry"));
                 subject().verify(during.after(CUT), advice);
             }
