@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import proglog.course.Log;
 
-/// A list. Not thread-safe: stage 1b shows why.
+/// A list. Not thread-safe: stage `lock` shows why.
 public final class MemoryLog implements Log {
 
     private final List<byte[]> records = new ArrayList<>();

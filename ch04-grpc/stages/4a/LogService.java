@@ -8,8 +8,8 @@ import proglog.course.Log;
 
 /// Serves a log over gRPC. The lesson is `ch04-grpc/README.md`.
 ///
-/// The superclass is generated from `src/main/proto/log.proto`. After stage 4a it has a method for
-/// each `rpc`, which answers `UNIMPLEMENTED` until this class overrides it.
+/// The superclass is generated from `src/main/proto/log.proto`. After stage `schema` it has a
+/// method for each `rpc`, which answers `UNIMPLEMENTED` until this class overrides it.
 public class LogService extends LogGrpc.LogImplBase {
 
     private final Log log;
@@ -18,8 +18,8 @@ public class LogService extends LogGrpc.LogImplBase {
         this.log = log;
     }
 
-    // Stage 4b: override produce, consume and getOffsets.
-    // Stage 4c: override produceStream and consumeStream.
+    // Stage `calls`: override produce, consume and getOffsets.
+    // Stage `streams`: override produceStream and consumeStream.
 
     /// Make every append through this method: the server of a cluster overrides it, to recognise a
     /// request that is sent again.

@@ -9,8 +9,8 @@ import mylog.v1.Record;
 import mylog.v1.RecordBatch;
 import proglog.course.Log;
 
-/// Sends one consumer the records from an offset on, as fast as the log has them. Stage 4d shows
-/// what that costs.
+/// Sends one consumer the records from an offset on, as fast as the log has them. Stage
+/// `back-pressure` shows what that costs.
 final class ConsumeStream {
 
     private final Log log;

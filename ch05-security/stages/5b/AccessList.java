@@ -5,7 +5,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/// Stage 5c: passes a call on if a line of the list allows it, and denies every other call. The
+/// Stage `acl`: passes a call on if a line of the list allows it, and denies every other call. The
 /// lesson is `ch05-security/README.md`.
 public final class AccessList implements ServerInterceptor {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import proglog.course.GossipNode;
 
-/// Runs a [Swim] on a UDP socket, with a tick every 20 ms (stage 7e). Thread-safe.
+/// Runs a [Swim] on a UDP socket, with a tick every 20 ms (stage `udp`). Thread-safe.
 public final class Gossip implements GossipNode {
 
     /// Binds `udpPort` on 127.0.0.1, starts a thread that serves the socket, and returns.

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.List;
 import proglog.course.security.Role;
 
-/// `./learn run 5d "$PWD/certs/mine"`: a new CA, and certificates for this machine.
+/// `./learn run authority "$PWD/certs/mine"`: a new CA, and certificates for this machine.
 public final class Main {
 
     private Main() {}
 
     public static void main(String[] arguments) throws Exception {
         if (arguments.length != 1 || Files.exists(Path.of(arguments[0], "ca.pem"))) {
-            System.err.println("name a new directory: ./learn run 5d \"$PWD/certs/mine\"");
+            System.err.println("name a new directory: ./learn run authority \"$PWD/certs/mine\"");
             System.exit(2);
         }
         Path certs = Path.of(arguments[0]);

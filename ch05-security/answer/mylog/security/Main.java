@@ -13,7 +13,7 @@ import mylog.storage.FileLog;
 import proglog.course.Log;
 
 /// `./learn run 5 "$PWD/certs" 'root produce consume' ...`: chapter 4's service over TLS. The
-/// arguments are the directory of certificates, and from stage 5c on the lines of an ACL.
+/// arguments are the directory of certificates, and from stage `acl` on the lines of an ACL.
 public final class Main {
 
     private Main() {}

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import proglog.course.security.Role;
 
-/// Stages 5d to 5g: a CA in a directory of PEM files. The lesson is `ch05-security/README.md`.
+/// Stages `authority` to `key-files`: a CA in a directory of PEM files. The lesson is
+/// `ch05-security/authority/README.md`.
 public final class CertificateAuthority {
 
     private CertificateAuthority() {}

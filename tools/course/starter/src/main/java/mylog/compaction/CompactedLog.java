@@ -6,7 +6,7 @@ import java.util.Optional;
 import proglog.course.storage.KeyedLog;
 import proglog.course.storage.KeyedRecord;
 
-/// A log with keys, stored in your `FileLog`. You write it in stage 3i of `ch03-storage/README.md`.
+/// A log with keys, stored in your `FileLog`. The lesson is `ch03-storage/compaction/README.md`.
 public final class CompactedLog implements KeyedLog {
 
     /// Opens the log in `directory`, or creates it. Pass `segmentBytes` on to `FileLog.open`.

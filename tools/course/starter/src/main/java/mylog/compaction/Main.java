@@ -6,8 +6,8 @@ import java.util.Optional;
 import proglog.course.storage.KeyedLog;
 import proglog.course.storage.KeyedRecord;
 
-/// `./learn run 3i ann=1 -bob compact` sets `ann`, deletes `bob`, and compacts the log in `data/3i`
-/// with a horizon beyond all tombstones. Every run ends by printing the log.
+/// `./learn run compaction ann=1 -bob compact` sets `ann`, deletes `bob`, and compacts the log in
+/// `data/3i` with a horizon beyond all tombstones. Every run ends by printing the log.
 public final class Main {
 
     private static final int SEGMENT_BYTES = 1024;

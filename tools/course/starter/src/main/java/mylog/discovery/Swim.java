@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import proglog.course.GossipProtocol;
 
-/// Finds the members of a cluster, and notices their deaths. It begins with heartbeats in stage 7a
-/// and becomes SWIM in stages 7b to 7d.
+/// Finds the members of a cluster, and notices their deaths. It begins with heartbeats in stage
+/// `heartbeats` and becomes SWIM in stages `indirect-probes` to `comeback`.
 ///
 /// Use no thread, socket or clock here: count the ticks, and return the packets to send. Their
 /// format is yours.
@@ -45,7 +45,7 @@ public final class Swim implements GossipProtocol {
         throw new UnsupportedOperationException("stage heartbeats");
     }
 
-    /// The names of the members that this node suspects. There are none before stage 7c.
+    /// The names of the members that this node suspects. There are none before stage `suspicion`.
     @Override
     public Set<String> suspects() {
         return Set.of();

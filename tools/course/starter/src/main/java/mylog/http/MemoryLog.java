@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import proglog.course.Log;
 
-/// A log in memory. Stage 1a makes it a list, stage 1b makes it safe for many threads, and stage 1d
-/// lets a reader wait at its end. The lesson is `ch01-http-log/README.md`.
+/// A log in memory. Stage `list` makes it a list, stage `lock` makes it safe for many threads, and
+/// stage `waiting` lets a reader wait at its end. The lesson is `ch01-http-log/README.md`.
 public final class MemoryLog implements Log {
 
     /// Adds a copy of each value at the end, and returns the offset of the first.

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import proglog.course.GossipNode;
 
-/// Atomix's SWIM behind the interface of your own (stage 7f). Thread-safe.
+/// Atomix's SWIM behind the interface of your own (stage `atomix-gossip`). Thread-safe.
 public final class AtomixGossip implements GossipNode {
 
     /// Starts an `AtomixCluster` that listens on 127.0.0.1 and `port`.

@@ -6,7 +6,7 @@ import mylog.discovery.Gossip;
 import proglog.course.GossipNode;
 import proglog.course.discovery.Comparison;
 
-/// `./learn run 7f` compares your SWIM with Atomix's.
+/// `./learn run atomix-gossip` compares your SWIM with Atomix's.
 public final class Main {
 
     private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(4); // 200 ticks of 20 ms

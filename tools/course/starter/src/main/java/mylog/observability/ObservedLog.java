@@ -16,17 +16,17 @@ public final class ObservedLog implements Log {
         throw new UnsupportedOperationException("stage counters");
     }
 
-    /// Stage 6a: count in `mylog.records` or `mylog.failures`, with `operation` = `append`.
+    /// Stage `counters`: count in `mylog.records` or `mylog.failures`, with `operation` = `append`.
     ///
-    /// Stage 6b: record the seconds that it takes in `mylog.append.duration`.
+    /// Stage `histograms`: record the seconds that it takes in `mylog.append.duration`.
     ///
-    /// Stage 6c: run it in a span called `append`.
+    /// Stage `traces`: run it in a span called `append`.
     @Override
     public long append(List<byte[]> values) throws IOException {
         throw new UnsupportedOperationException("stage counters");
     }
 
-    /// Stage 6a: count in `mylog.records` or `mylog.failures`, with `operation` = `read`.
+    /// Stage `counters`: count in `mylog.records` or `mylog.failures`, with `operation` = `read`.
     @Override
     public Optional<byte[]> read(long offset) throws IOException {
         throw new UnsupportedOperationException("stage counters");

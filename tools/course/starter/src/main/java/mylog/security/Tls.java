@@ -11,16 +11,16 @@ public final class Tls {
 
     private Tls() {}
 
-    /// Stage 5a: the server shows `server.pem`, whose private key is `server-key.pem`.
+    /// Stage `tls`: the server shows `server.pem`, whose private key is `server-key.pem`.
     ///
-    /// Stage 5b: it also requires a client certificate that `ca.pem` has signed.
+    /// Stage `mutual-tls`: it also requires a client certificate that `ca.pem` has signed.
     public static ServerCredentials forServer(Path certs) throws IOException {
         throw new UnsupportedOperationException("stage tls");
     }
 
-    /// Stage 5a: the client accepts only a server whose certificate `ca.pem` has signed.
+    /// Stage `tls`: the client accepts only a server whose certificate `ca.pem` has signed.
     ///
-    /// Stage 5b: it also shows `<name>.pem`, whose private key is `<name>-key.pem`.
+    /// Stage `mutual-tls`: it also shows `<name>.pem`, whose private key is `<name>-key.pem`.
     public static ChannelCredentials forClient(Path certs, String name) throws IOException {
         throw new UnsupportedOperationException("stage tls");
     }

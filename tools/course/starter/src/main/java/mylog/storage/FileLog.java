@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import proglog.course.Log;
 
-/// A log in files. You write it in the stages 3a to 3h of `ch03-storage/README.md`. The file format
-/// is yours, and you may add any class.
+/// A log in files. You write it in the stages of `ch03-storage/README.md`. The file format is
+/// yours, and you may add any class.
 ///
 /// Reach files only through `folder.resolve(name)`, `Files` and `FileChannel`: in the checks,
 /// `folder` is on a simulated disk.
 public final class FileLog implements Log {
 
     /// Opens the log in `folder`, with all records that were appended before. Creates the directory
-    /// if it is missing. Ignore `segmentBytes` until stage 3g.
+    /// if it is missing. Ignore `segmentBytes` until stage `segments`.
     public static FileLog open(Path folder, int segmentBytes) throws IOException {
         throw new UnsupportedOperationException("stage file");
     }
