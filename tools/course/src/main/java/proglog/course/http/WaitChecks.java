@@ -149,12 +149,12 @@ public abstract class WaitChecks {
                     + " something that the others still need, or keep the lock?";
         Log log = newLog();
         Actor<Boolean> patient = waiting(log, 0);
-        expect(false, await(log, 0, Duration.ofMillis(5)), LOOP);
-        steps.add("the time of that second reader ran out");
         Thread interrupted = waiting(log, 0).thread();
+        expect(false, await(log, 0, Duration.ofMillis(5)), LOOP);
+        steps.add("the time of the third reader ran out");
         interrupted.interrupt();
         interrupted.join(2_000);
-        steps.add("that third reader was interrupted");
+        steps.add("the second reader was interrupted");
         append(log);
         expect(true, patient, advice);
     }
