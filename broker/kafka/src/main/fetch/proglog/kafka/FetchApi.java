@@ -27,7 +27,7 @@ import proglog.security.Action;
 /// @param budget the memory for records that have been read but not yet sent
 record FetchApi(Topics topics, MemoryPool budget) {
 
-    private static final int REPLICATION_FACTOR = 2; // one as read, and one as sent
+    private static final int COPIES = 2; // one as read, and one as sent
     private static final short ZSTD_VERSION = 10;
     private static final int MIN_ROOM = 32 << 10;
     private static final int PARTS_OF_FREE = 8; // a response gets 1/8 of the free memory
@@ -181,9 +181,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
         for (int bytes = room; ; ) {
             MemoryPool.Share share =
                     connection.take(
-                            connection.client().share(budget),
-                            (long) REPLICATION_FACTOR * bytes,
-                            () -> {});
+                            connection.client().share(budget), (long) COPIES * bytes, () -> {});
             int kept = 0;
             try {
                 int sent = read(fetches, room);

@@ -44,7 +44,7 @@
 /// its own. The catalogue keeps the [History] of each partition's recoveries, by which committed
 /// offsets and consumers are rewound.
 ///
-/// A [Cleaner] compacts each replica by itself, and [VisibleRecords] joins the result with Raft's
+/// A [Cleaner] compacts each replica by itself, and [RetainedRecords] joins the result with Raft's
 /// log.
 ///
 /// ## What it leaves out

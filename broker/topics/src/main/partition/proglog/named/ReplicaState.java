@@ -54,7 +54,7 @@ final class ReplicaState implements LogExtension {
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Consensus<?>> engine = Optional.empty(); // set once, by started
     private volatile Optional<LogCleaning> cleaning = Optional.empty(); // set once, by started
-    private volatile Optional<VisibleRecords> records = Optional.empty(); // set once, by records
+    private volatile Optional<RetainedRecords> records = Optional.empty(); // set once, by records
     private volatile CleanupPolicy policy; // written by configure
     private volatile long trimmed; // written by trimTo
     private volatile boolean hasKafkaBatches; // written by the apply thread
@@ -84,14 +84,14 @@ final class ReplicaState implements LogExtension {
     public AppliedRecords records(AppliedRecords stored) {
         records =
                 Optional.of(
-                        new VisibleRecords(
+                        new RetainedRecords(
                                 stored,
                                 () -> cleaning.flatMap(LogCleaning::compacted),
                                 () -> trimmed));
         return records();
     }
 
-    VisibleRecords records() {
+    RetainedRecords records() {
         return records.orElseThrow();
     }
 

@@ -20,7 +20,8 @@ import proglog.grpc.WaitNotice;
 import proglog.named.StoppedLogs;
 import proglog.storage.DurableFiles;
 
-/// Starts and stops the nodes of a local cluster. Not thread-safe, which holds the cluster's lock.
+/// Starts and stops the nodes of a local cluster. Not thread-safe; its caller holds the cluster's
+/// lock.
 final class LocalCluster {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -24,7 +24,7 @@ import proglog.storage.SegmentInfo;
 ///
 /// It has no lock. The engine replaces the compacted part before it deletes segments, so a read
 /// that fails is retried if the compacted part has changed meanwhile.
-final class VisibleRecords implements AppliedRecords {
+final class RetainedRecords implements AppliedRecords {
 
     private final AppliedRecords stored;
     private final Supplier<Optional<SealedStore>> stores;
@@ -36,7 +36,7 @@ final class VisibleRecords implements AppliedRecords {
     }
 
     /// @param stores returns the current file of the compacted part
-    VisibleRecords(
+    RetainedRecords(
             AppliedRecords stored, Supplier<Optional<SealedStore>> stores, LongSupplier trimmed) {
         this.stored = stored;
         this.stores = stores;
