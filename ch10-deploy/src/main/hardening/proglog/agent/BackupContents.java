@@ -10,7 +10,7 @@ import proglog.agent.NamedBackups.LogFile;
 import proglog.consensus.jraft.SnapshotCheck;
 
 /// Checks the files of a backup while they pass by: a snapshot of the default log, and one of each
-/// named log, whose files follow each other. Not thread-safe.
+/// partition, whose files follow each other. Not thread-safe.
 final class BackupContents {
 
     private final SnapshotCheck defaultLog = new SnapshotCheck();
@@ -43,8 +43,8 @@ final class BackupContents {
         String records = "the records " + defaultLog.finish();
         return switch (ids.size()) {
             case 0 -> records;
-            case 1 -> records + " and 1 named log";
-            default -> "%s and %s named logs".formatted(records, ids.size());
+            case 1 -> records + " and 1 partition";
+            default -> "%s and %s partitions".formatted(records, ids.size());
         };
     }
 }

@@ -12,7 +12,7 @@ import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 
-/// An [AdminGate] that asks for permissions on a named log where a path names one, and lets nothing
+/// An [AdminGate] that asks for permissions on a partition where a path names one, and lets nothing
 /// be appended to an internal log. Immutable, for many threads.
 record LogGate(Authorizer rules, boolean isOpen) implements Filter {
 

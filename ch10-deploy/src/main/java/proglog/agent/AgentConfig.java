@@ -29,7 +29,7 @@ import proglog.storage.SegmentedLogConfig;
 /// @param access the ACL
 /// @param telemetry metrics and traces
 /// @param drainDelay how long a stopping node keeps serving after it reports not ready
-/// @param maxLogCopies how many replicas of named logs the node may have
+/// @param maxLogCopies how many replicas of partitions the node may have
 /// @param kafka the port for Kafka's clients, if any
 public record AgentConfig(
         NodeConfig node,

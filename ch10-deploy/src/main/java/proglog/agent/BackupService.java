@@ -70,7 +70,7 @@ final class BackupService extends AgentImplBase {
         return new BackupService(consensus, directory, Optional.empty());
     }
 
-    /// The same service, whose backups also hold the named logs.
+    /// The same service, whose backups also hold the partitions.
     BackupService with(NamedBackups logs) {
         return new BackupService(consensus, directory, Optional.of(logs));
     }
@@ -90,10 +90,10 @@ final class BackupService extends AgentImplBase {
         var paced =
                 FlowControlledResponses.of((ServerCallStreamObserver<BackupResponse>) responses);
         Optional<Subject> caller = Subject.current();
-        Thread.ofVirtual().name("backup").start(() -> answer(request, caller, paced));
+        Thread.ofVirtual().name("backup").start(() -> respond(request, caller, paced));
     }
 
-    private void answer(
+    private void respond(
             BackupRequest request,
             Optional<Subject> caller,
             FlowControlledResponses<BackupResponse> responses) {

@@ -38,8 +38,8 @@ public final class HealthProbe {
         }
     }
 
-    private static String firstLine(InputStream answer) throws IOException {
-        byte[] begin = answer.readNBytes("HTTP/1.1 200".length());
+    private static String firstLine(InputStream response) throws IOException {
+        byte[] begin = response.readNBytes("HTTP/1.1 200".length());
         return new String(begin, StandardCharsets.US_ASCII);
     }
 }

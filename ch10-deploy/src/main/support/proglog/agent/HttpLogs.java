@@ -27,7 +27,7 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
         Handler root = guarded(this::root);
         Handler named = guarded(this::named);
         admin.route("/", Map.of("GET", root, "POST", root))
-                .route("/records/", guarded(request -> answer(defaultLog, request)))
+                .route("/records/", guarded(request -> respond(defaultLog, request)))
                 .route(LOGS, Map.of("GET", named, "POST", named));
     }
 
@@ -51,18 +51,18 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
                         && request.body().isEmpty();
         return asksNothing
                 ? Response.empty(303).with("location", "/console")
-                : answer(defaultLog, request);
+                : respond(defaultLog, request);
     }
 
     private Response named(Request request) {
         String[] parts = request.path().substring(LOGS.length()).split("/", 2);
-        Optional<Channel> copy = logs.channel(parts[0], true, Deadline.after(TIMEOUT));
-        if (copy.isEmpty()) {
+        Optional<Channel> replica = logs.channel(parts[0], true, Deadline.after(TIMEOUT));
+        if (replica.isEmpty()) {
             return Response.error(404, "there is no such log; see proglog log list");
         }
         String path = parts.length == 1 ? "/" : "/" + parts[1];
-        try (CommitLog log = new RemoteLog(copy.get())) {
-            return answer(
+        try (CommitLog log = new RemoteLog(replica.get())) {
+            return respond(
                     NamedLogs.plain(log),
                     new Request(
                             request.method(),
@@ -75,7 +75,7 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
     }
 
     // A follower may lack the record that it has just acknowledged for the leader.
-    private static Response answer(CommitLog log, Request request) {
+    private static Response respond(CommitLog log, Request request) {
         Handler routes = new LogRoutes(log);
         Response first = routes.handle(request);
         if (first.status() != 404) {

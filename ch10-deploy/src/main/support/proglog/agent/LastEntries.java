@@ -12,12 +12,12 @@ final class LastEntries {
 
     private LastEntries() {}
 
-    /// A line for the default log of `node`, and one for each replica of a named log.
+    /// A line for the default log of `node`, and one for each replica of a partition.
     static String of(ConsensusConfig node) throws IOException {
         StringJoiner lines = new StringJoiner(System.lineSeparator());
         lines.add(line("node '%s'".formatted(node.self().name()), node));
-        for (ConsensusConfig copy : new StoppedLogs(node).copies()) {
-            lines.add(line("its " + node.directory().relativize(copy.directory()), copy));
+        for (ConsensusConfig replica : new StoppedLogs(node).copies()) {
+            lines.add(line("its " + node.directory().relativize(replica.directory()), replica));
         }
         return lines.toString();
     }

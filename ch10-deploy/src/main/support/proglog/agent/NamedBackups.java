@@ -34,7 +34,7 @@ import proglog.security.Authorizer;
 import proglog.security.Subject;
 import proglog.storage.DurableFiles;
 
-/// Puts the named logs into a backup, and takes them out again. Thread-safe.
+/// Puts the partitions into a backup, and takes them out again. Thread-safe.
 ///
 /// The files of the default log hold the catalogue. After them comes the empty file `named_logs`,
 /// if the cluster has ever had one, and then the snapshot of one replica of each log.
@@ -71,7 +71,7 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         if (!all.isEmpty() && !request.getTakesNamedLogs()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription(
-                            "the cluster has named logs, which this client cannot back up: upgrade"
+                            "the cluster has topics, which this client cannot back up: upgrade"
                                     + " it")
                     .asRuntimeException();
         }
@@ -81,7 +81,7 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                         rules.permits(subject, Topics.object(log.getName()), Action.CONSUME))) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
-                            "%s is not permitted to consume every named log and group"
+                            "%s is not permitted to consume every topic and group"
                                     .formatted(subject))
                     .asRuntimeException();
         }
@@ -116,11 +116,11 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         while (true) {
             boolean hasBegun = false;
             try {
-                Optional<Channel> copy = logs.files(log);
-                if (copy.isEmpty()) {
+                Optional<Channel> replica = logs.files(log);
+                if (replica.isEmpty()) {
                     return 0;
                 }
-                try (BackupParts parts = BackupParts.request(copy.get())) {
+                try (BackupParts parts = BackupParts.request(replica.get())) {
                     BackupResponse part = parts.next();
                     hasBegun = true;
                     for (; !part.hasEnd(); part = parts.next()) {
@@ -176,7 +176,7 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         return List.of(log.getId(), nodes(log));
     }
 
-    /// Moves the files of named logs from `unpacked` to their places on `node`. Returns the
+    /// Moves the files of partitions from `unpacked` to their places on `node`. Returns the
     /// commands with which the restored default log must begin.
     static List<Bytes> restore(Path unpacked, StoppedLogs node) throws IOException {
         if (!Files.deleteIfExists(unpacked.resolve(MARK))) {
@@ -201,8 +201,8 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         DurableFiles.syncDirectory(unpacked);
         for (Map.Entry<Long, Path> log : folders.entrySet()) {
             DurableFiles.syncDirectory(log.getValue());
-            var copy = node.copy(log.getKey());
-            var _ = new NodeFiles(copy.directory()).finishRestore(copy, RESTORED);
+            var replica = node.copy(log.getKey());
+            var _ = new NodeFiles(replica.directory()).finishRestore(replica, RESTORED);
         }
         return node.afterRestore(folders.keySet());
     }

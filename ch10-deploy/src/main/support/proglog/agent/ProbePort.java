@@ -73,8 +73,8 @@ final class ProbePort implements AutoCloseable {
         public void check(
                 HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
             switch (request.getService()) {
-                case "", "ready" -> answer(health.ready(), observer);
-                case "live" -> answer(health.live(), observer);
+                case "", "ready" -> respond(health.ready(), observer);
+                case "live" -> respond(health.live(), observer);
                 default ->
                         observer.onError(
                                 Status.NOT_FOUND
@@ -83,7 +83,7 @@ final class ProbePort implements AutoCloseable {
             }
         }
 
-        private static void answer(
+        private static void respond(
                 HealthReport report, StreamObserver<HealthCheckResponse> observer) {
             ServingStatus status =
                     report.holds() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
@@ -97,7 +97,7 @@ final class ProbePort implements AutoCloseable {
         return (InetSocketAddress) server.getListenSockets().getFirst();
     }
 
-    /// Stops answering. Closing again does nothing.
+    /// Stops responding. Closing again does nothing.
     @Override
     public void close() {
         server.shutdownNow();

@@ -170,9 +170,9 @@ final class CheckedBackupTest {
 
         read(contents, "");
         read(contents, "log.0000000000000001.");
-        assertThat(contents.finish()).isEqualTo("the records [0, 1050) and 1 named log");
+        assertThat(contents.finish()).isEqualTo("the records [0, 1050) and 1 partition");
         read(contents, "log.0000000000000002.");
-        assertThat(contents.finish()).endsWith("and 2 named logs");
+        assertThat(contents.finish()).endsWith("and 2 partitions");
         assertThatThrownBy(() -> read(contents, "log.0000000000000001."))
                 .hasMessageEndingWith("expected one snapshot of a log, found two");
     }

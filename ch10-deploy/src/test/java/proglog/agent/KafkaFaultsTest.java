@@ -199,7 +199,7 @@ final class KafkaFaultsTest {
         }
         try (TestAgents agents = TestAgents.in(Files.createDirectory(folder.resolve("second")))) {
             TestKafka kafka = new TestKafka(agents, List.of("a"));
-            assertThat(new Restore(agents.config("a")).from(backup)).contains("3 named logs");
+            assertThat(new Restore(agents.config("a")).from(backup)).contains("3 partitions");
             agents.start("a");
             try (var consumer = kafka.consumer("root", "group.id", "billing");
                     RawKafka raw = kafka.raw("a", Optional.of("root"))) {

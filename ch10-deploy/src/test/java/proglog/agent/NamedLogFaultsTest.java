@@ -312,10 +312,10 @@ final class NamedLogFaultsTest {
             Backup.write(client.channel(), file);
         }
         agents.stop("a");
-        assertThat(Backup.verify(file)).endsWith("the records [0, 0) and 2 named logs");
+        assertThat(Backup.verify(file)).endsWith("the records [0, 0) and 2 partitions");
 
         try (TestAgents others = TestAgents.in(Files.createDirectory(folder.resolve("other")))) {
-            assertThat(new Restore(others.config("a")).from(file)).contains("2 named logs");
+            assertThat(new Restore(others.config("a")).from(file)).contains("2 partitions");
             others.startThree();
             try (Proglog client = others.connect("root")) {
                 TestLogs.awaitWhole(client, "orders", 3);

@@ -365,7 +365,7 @@ final class NamedLogsTest {
                     .isInstanceOf(NotPermittedException.class);
             assertThat(old.logs().list().getLogsList()).isEmpty();
             assertThatThrownBy(() -> Backup.write(old.channel(), OutputStream.nullOutputStream()))
-                    .hasMessageContaining("not permitted to consume every named log");
+                    .hasMessageContaining("not permitted to consume every topic");
         }
         assertThat(https("nobody", "/logs/secret/records/0").statusCode()).isEqualTo(403);
         assertThat(https("nobody", "/console/logs/secret/value?offset=0").statusCode())

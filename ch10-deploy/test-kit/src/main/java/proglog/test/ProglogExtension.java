@@ -28,8 +28,8 @@ import proglog.logs.v1.LogInfo;
 /// }
 /// ```
 ///
-/// After each test the extension deletes the named logs that the test has created, so the tests of
-/// a class must not run concurrently. The default log keeps its records. Each test has a client of
+/// After each test the extension deletes the topics that the test has created, so the tests of a
+/// class must not run concurrently. The default log keeps its records. Each test has a client of
 /// its own, which the extension closes.
 public final class ProglogExtension
         implements BeforeAllCallback,
