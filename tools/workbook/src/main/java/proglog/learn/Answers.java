@@ -22,7 +22,7 @@ record Answers(Course course) {
 
     private static final Set<String> GIVEN = Set.of("Main.java", "package-info.java");
     private static final String FILES = "files";
-    private static final String SHARED = "+"; // before a class that the chapter's stages keep
+    static final String SHARED = "+"; // before a class that the chapter's stages keep
 
     /// The folder that a new project is a copy of.
     Path starterFolder() {

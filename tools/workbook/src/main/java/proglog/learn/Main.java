@@ -301,20 +301,7 @@ public final class Main {
         if (name.equals("all")) {
             return project().stages();
         }
-        Chapter chapter = course.chapter(name);
-        Route route = project().route();
-        List<Stage> usual = route.road().of(chapter);
-        // A project that holds the full road up to this chapter goes on with it, chosen or not.
-        List<Stage> full = route.map().on(CourseMap.FULL);
-        List<Stage> earlier =
-                full.stream().filter(stage -> stage.chapter().number() < chapter.number()).toList();
-        boolean isFull = !earlier.isEmpty() && earlier.stream().noneMatch(route::isMissing);
-        return chapter.stages().stream()
-                .filter(stage ->
-                        usual.contains(stage)
-                                || !route.isMissing(stage)
-                                || (isFull && full.contains(stage)))
-                .toList();
+        return course.chapter(name).stages();
     }
 
     // Raft can be written in the project or in ch08-consensus/mine. Either name means the place

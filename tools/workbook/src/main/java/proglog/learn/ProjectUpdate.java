@@ -129,7 +129,8 @@ record ProjectUpdate(Project project, PrintStream out) {
         }
         ProjectFiles brought = starter.named(project.answers().isWrittenIn(stage));
         for (String name : brought.unlike(project.files()).texts().keySet()) {
-            if (!isMissing(name)) {
+            if (!isMissing(name)
+                    && !stage.writes().contains(Answers.SHARED + Path.of(name).getFileName())) {
                 out.printf(
                         "your %s is kept, but %s has a starter of that name; to get the starter,"
                                 + " rename your file and run ./learn update%n",
