@@ -505,6 +505,7 @@ final class LauncherTest {
                                 "head",
                                 "mkdir",
                                 "readlink",
+                                "sleep",
                                 "rm",
                                 "sed",
                                 "touch",
