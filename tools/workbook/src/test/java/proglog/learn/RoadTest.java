@@ -130,7 +130,7 @@ final class RoadTest {
         Folders.emptied(root.resolve(PROJECT + "src"));
         Files.delete(root.resolve(PROJECT + "Dockerfile"));
         new ProjectUpdate(project(), System.out).create();
-        toy.learn("solution", "3", "--take");
+        toy.learn("solution", "3a", "--take");
         assertThat(project().missingStages())
                 .contains(stage("3b"), stage("3c"))
                 .doesNotContain(stage("3a"));
