@@ -204,7 +204,7 @@ final class Coordinator implements AutoCloseable {
                     .ifPresent(partition -> {
                         logger.warn(
                                 "partition '{}' was recovered, so the members of the group '{}'"
-                                    + " return to their committed offsets",
+                                        + " return to their committed offsets",
                                 partition,
                                 VisibleText.line(name));
                         group.rewind(now);

@@ -42,7 +42,7 @@ final class StartOffset {
         if (settings.compacts() && !settings.deletes()) {
             throw new IllegalArgumentException(
                     "the topic keeps the latest record of each key: set"
-                        + " cleanup.policy=compact,delete to trim it");
+                            + " cleanup.policy=compact,delete to trim it");
         }
         if (!isReplicated()) {
             throw new IllegalArgumentException(

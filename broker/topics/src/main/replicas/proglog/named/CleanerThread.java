@@ -42,7 +42,7 @@ final class CleanerThread {
     private final Map<Replica, Deadline> retries = new WeakHashMap<>();
     private long
             behindBytes; // at this size of the partition, the cleaning is too slow; 0 until it is
-                         // known
+    // known
     private long sliceNanos; // when the slice began
     private long appended; // the sum of all replicas' ends at that time
 

@@ -64,7 +64,7 @@ record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones) implements Ser
         if (mayLackTombstones.getAsBoolean()) {
             throw new LogUnavailableException(
                     "this replica of a compacted partition is out of sync, and may hold keys that"
-                        + " were deleted; retry when the partition has a leader");
+                            + " were deleted; retry when the partition has a leader");
         }
         long offset =
                 first.hasRecord()

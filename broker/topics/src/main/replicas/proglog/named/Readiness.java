@@ -183,7 +183,7 @@ final class Readiness {
         if (!stranded.isEmpty()) {
             parts.add(
                     "not waiting for partitions that have no leader and cannot elect one (see"
-                        + " ./proglog log describe): "
+                            + " ./proglog log describe): "
                             + String.join(", ", stranded));
         }
         if (!dependent.isEmpty()) {

@@ -116,8 +116,8 @@ final class Reassignments {
             if (!deadline.poll(POLL_PERIOD, () -> leaving().isEmpty())) {
                 logger.warn(
                         "this node stops before it has handed over its replicas of {}; if a"
-                            + " partition is left without a leader, start the node again until"
-                            + " ./proglog log list shows no replica that leaves",
+                                + " partition is left without a leader, start the node again until"
+                                + " ./proglog log list shows no replica that leaves",
                         leaving());
             }
         } catch (CommitLogException failure) {

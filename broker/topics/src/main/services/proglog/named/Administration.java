@@ -170,7 +170,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
         if (left.size() != 1) {
             throw Rejection.failedPrecondition(
                     ("%s replicas of '%s' are up; only a partition with one replica and no leader"
-                         + " can be recovered")
+                                    + " can be recovered")
                             .formatted(left.size(), partition.getName()));
         }
         if (routes.leader(partition).isPresent()) {

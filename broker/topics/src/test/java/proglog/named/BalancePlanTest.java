@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import proglog.named.BalancePlan.PartitionLoad;
 import proglog.named.BalancePlan.Node;
+import proglog.named.BalancePlan.PartitionLoad;
 import proglog.named.v1.RebalanceResponse.Move;
 
 /// Properties of the plans for random clusters. A test's argument is its seed.

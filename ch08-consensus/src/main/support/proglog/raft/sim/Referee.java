@@ -19,7 +19,7 @@ final class Referee {
 
     static final String NO_PRE_VOTE =
             "The lesson rules out pre-vote: a candidate writes its new term and its vote, and then"
-                + " asks.";
+                    + " asks.";
 
     private final Milestone scope;
     private final SimulatedDisk disk;

@@ -23,7 +23,7 @@ import proglog.v1.Server;
         mixinStandardHelpOptions = true,
         description =
                 "Lists the servers of a cluster, as known to one of them. Standard error shows the"
-                    + " cluster's format, which is the newest that all its nodes read.",
+                        + " cluster's format, which is the newest that all its nodes read.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:listed",

@@ -25,7 +25,7 @@ import proglog.grpc.WaitNotice;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all nodes run, none has failed, and each partition and the default log have a"
-                + " leader",
+                    + " leader",
             "1:not so",
             "2:wrong usage"
         },

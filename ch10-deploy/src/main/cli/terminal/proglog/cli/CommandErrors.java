@@ -1,8 +1,8 @@
 package proglog.cli;
 
 import io.grpc.StatusRuntimeException;
-import java.util.List;
 import java.util.Collection;
+import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;

@@ -17,7 +17,7 @@ record NodeFormats(Map<String, Integer> nodes) {
         List<Integer> known = nodes.values().stream().filter(one -> one != UNKNOWN).toList();
         if (known.isEmpty()) { // every version with a later format reports it
             return "format 3 or lower; the nodes that responded run a version that does not report"
-                       + " it";
+                    + " it";
         }
         int lowest = Collections.min(known);
         int highest = Collections.max(known);

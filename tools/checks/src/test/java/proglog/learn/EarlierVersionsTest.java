@@ -2,20 +2,20 @@ package proglog.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.TreeMap;
-import java.time.Duration;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.Set;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The files of a reader who solved every task of a release fit today's course.
 ///

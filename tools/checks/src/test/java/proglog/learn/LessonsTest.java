@@ -73,7 +73,7 @@ final class LessonsTest {
                                         !page(stage.chapter(), stage.section().page())
                                                 .matches(
                                                         "(?s).*\\./learn (start [a-z]|road"
-                                                            + " full).*"))
+                                                                + " full).*"))
                                 .map(Stage::name))
                 .isEmpty();
     }

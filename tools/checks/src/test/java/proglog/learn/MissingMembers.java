@@ -1,15 +1,15 @@
 package proglog.learn;
 
-import java.util.ArrayList;
-import java.lang.classfile.Attributes;
-import java.lang.classfile.AccessFlags;
-import java.lang.reflect.AccessFlag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.AccessFlags;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package proglog.learn;
 
-import java.io.PrintStream;
-import java.io.OutputStream;
-import java.time.InstantSource;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 

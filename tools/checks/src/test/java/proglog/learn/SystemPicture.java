@@ -73,7 +73,7 @@ final class SystemPicture {
                 Svg.WIDTH / 2,
                 y,
                 "A node is one running server. Each of the three keeps the whole log, so any one of"
-                    + " them may fail.");
+                        + " them may fail.");
         legend("new", 150, y + 32, "new in this chapter");
         legend("built", 370, y + 32, "already built");
         legend("later", 550, y + 32, "still to come");

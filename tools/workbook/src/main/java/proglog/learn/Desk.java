@@ -1,7 +1,5 @@
 package proglog.learn;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /// Where a reader works on one chapter. Nothing that they wrote is deleted here: what would be
 /// replaced is kept in `.learn/backups` first. For one thread only.

@@ -3,14 +3,14 @@ package proglog.learn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.nio.file.Files;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.TreeSet;
-import java.util.Set;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 

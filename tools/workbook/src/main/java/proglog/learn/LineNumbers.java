@@ -1,17 +1,17 @@
 package proglog.learn;
 
-import java.io.UncheckedIOException;
 import java.io.IOException;
-import java.lang.classfile.ClassTransform;
-import java.lang.classfile.ClassModel;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.ClassFile;
+import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.instruction.LineNumber;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 

@@ -1,13 +1,13 @@
 package proglog.learn;
 
-import java.util.Set;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import proglog.learn.Member.Access;
 import proglog.learn.Member.Kind;
 

@@ -1,14 +1,14 @@
 package proglog.learn;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.IdentityHashMap;
-import java.util.Optional;
 import java.util.Collections;
-import java.util.Locale;
 import java.util.Comparator;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import proglog.learn.Member.Access;
 import proglog.learn.Member.Kind;

@@ -1,10 +1,10 @@
 package proglog.learn;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// A type that had another name when readers got their starters. Immutable.
 record RenamedType(int chapter, String before, String now) {

@@ -1,10 +1,10 @@
 package proglog.learn;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package proglog.learn;
 
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

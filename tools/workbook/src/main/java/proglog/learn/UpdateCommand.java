@@ -1,13 +1,13 @@
 package proglog.learn;
 
 import java.io.PrintStream;
-import java.util.TreeMap;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.HashSet;
-import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// `./learn update 3`: writes the [Merge] of each file to `mine`, so that the reader sees today's

@@ -119,8 +119,8 @@ final class StagesTest {
         assertThat(toy.learn("check", "3a"))
                 .startsWith(
                         "0\n"
-                            + "left out: stage extra-sum, which is not needed here; it does not"
-                            + " compile")
+                                + "left out: stage extra-sum, which is not needed here; it does not"
+                                + " compile")
                 .contains("green: stage sum");
         assertThat(toy.learn("check", "3b")).startsWith("2\n").contains("Extra.java:1");
 

@@ -56,7 +56,7 @@ record DirectCalls(ScriptedCluster cluster) {
             throw cluster.story(
                     "A stream of appends failed with " + failure.getCause(),
                     "Does ProduceStream make the same commands as Produce? Both should call"
-                        + " append(values, sequence).",
+                            + " append(values, sequence).",
                     failure.getCause());
         } finally {
             channel.shutdownNow();

@@ -38,7 +38,7 @@ public abstract class ReadingChecks extends ServerChecks {
         requireRecord(
                 cluster,
                 "Offset 0 is acknowledged, and b denies it. A barrier covers only what was"
-                    + " acknowledged before it began, so this read needs a new one.");
+                        + " acknowledged before it began, so this read needs a new one.");
     }
 
     @Test
@@ -55,11 +55,11 @@ public abstract class ReadingChecks extends ServerChecks {
         cluster.require(
                 found == Status.Code.UNAVAILABLE,
                 "a has acknowledged offset 0. A read of it on b should fail with UNAVAILABLE, but"
-                    + " ends with "
+                        + " ends with "
                         + found
                         + ".",
                 "A leader needs the barrier too, because it may have been replaced without"
-                    + " knowing.");
+                        + " knowing.");
     }
 
     @Test

@@ -102,7 +102,7 @@ public record Demo(
         }
         IO.println(
                 "there is nothing to show before stage state-machine or guided-vote is written;"
-                    + " ./learn run elections shows your own Raft\n"
+                        + " ./learn run elections shows your own Raft\n"
                         + USAGE);
     }
 

@@ -238,7 +238,7 @@ public abstract class StreamChecks extends ServiceChecks {
     void keepsAStreamOpenWhileOthersFailOrLeave() throws Exception {
         String advice =
                 "All streams share the service and its log. Keep a stream's state in an object of"
-                    + " its own, and end nothing else with it.";
+                        + " its own, and end nothing else with it.";
         try (Scene scene = start()) {
             var staying = scene.open(getProduceStreamMethod()).askForAll();
             staying.send(produceRecord("a")).expect(produced(0, 1), IN_ORDER);

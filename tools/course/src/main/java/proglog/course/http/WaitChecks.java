@@ -146,7 +146,7 @@ public abstract class WaitChecks {
     void wakesAReaderAfterOthersHaveGivenUp() throws Exception {
         String advice =
                 "Several readers may wait for one record. Does a reader that gives up remove"
-                    + " something that the others still need, or keep the lock?";
+                        + " something that the others still need, or keep the lock?";
         Log log = newLog();
         Actor<Boolean> patient = waiting(log, 0);
         Thread interrupted = waiting(log, 0).thread();

@@ -135,7 +135,7 @@ public abstract class SpanChecks extends ObservedLogChecks {
                 throw story(
                         name + " has missed the append.",
                         "Only traces are sampled. Count and time an append whether or not its span"
-                            + " is recorded.");
+                                + " is recorded.");
             }
         }
     }

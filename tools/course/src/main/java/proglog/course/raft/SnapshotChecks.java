@@ -39,7 +39,7 @@ public abstract class SnapshotChecks extends RaftChecks {
                     "Your Raft keeps its whole log, so no node asks it to compact.",
                     List.of(),
                     "Begin stage snapshots: let MyRaft implement RaftServer.WithSnapshots in place"
-                        + " of RaftServer.");
+                            + " of RaftServer.");
         }
     }
 

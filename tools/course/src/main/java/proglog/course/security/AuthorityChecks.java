@@ -73,7 +73,7 @@ public abstract class AuthorityChecks extends CertificateChecks {
                 call(ours.server("localhost"), ours.stranger(), "localhost"),
                 "The certificate is not signed by the CA in its directory.",
                 "issue may run in another process than create. Read ca.pem and ca-key.pem each"
-                    + " time.");
+                        + " time.");
     }
 
     @Test

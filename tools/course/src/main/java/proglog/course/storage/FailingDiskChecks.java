@@ -15,7 +15,7 @@ public abstract class FailingDiskChecks extends StorageChecks {
     void rejectsTheAppendsThatWaitedForAFailedSync() {
         String advice =
                 "An append may wait for its turn while the sync before it fails. Does it look for a"
-                    + " failure after it has got the lock?";
+                        + " failure after it has got the lock?";
         try (Run run = subject().onNewDisk(advice)) {
             run.open();
             run.append("first");

@@ -3,8 +3,8 @@ package proglog.course.storage;
 import java.time.Duration;
 import java.util.List;
 import proglog.course.disk.Faults;
-import proglog.course.disk.PowerCut.Names;
 import proglog.course.disk.PowerCut;
+import proglog.course.disk.PowerCut.Names;
 
 /// Lets each sync of a few appends fail in turn, and fills the disk at each of their writes.
 ///
@@ -53,7 +53,7 @@ record Failures(Subject subject, Names names, List<String> values) {
     void failEachSyncOfOpen() {
         String advice =
                 "What open has found may not be on the disk. Does open pass on the IOException of"
-                    + " each sync that it makes?";
+                        + " each sync that it makes?";
         Moment killed;
         try (Run run = subject.onNewDisk(advice)) {
             run.open();
@@ -117,7 +117,7 @@ record Failures(Subject subject, Names names, List<String> values) {
                     .story(
                             "The log shows a record of an append that has failed.",
                             "A frame may be in the file and not be synced. Do read and await stop"
-                                + " at end()?");
+                                    + " at end()?");
         }
         Moment now = run.now();
         if (shown.size() > now.history().end()) {

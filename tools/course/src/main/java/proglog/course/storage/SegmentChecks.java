@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.Operation;
-import proglog.course.disk.PowerCut.Names;
 import proglog.course.disk.PowerCut;
+import proglog.course.disk.PowerCut.Names;
 import proglog.course.disk.Tear;
 
 /// Stage 3g: many files, and the sync of their names.

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import proglog.course.disk.Faults;
-import proglog.course.disk.PowerCut.Names;
 import proglog.course.disk.PowerCut;
+import proglog.course.disk.PowerCut.Names;
 
 /// Stage 3b: a power cut loses what was not synced.
 public abstract class SyncChecks extends StorageChecks {
