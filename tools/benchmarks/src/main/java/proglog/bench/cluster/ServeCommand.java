@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import proglog.bench.BenchProcess;
 import proglog.bench.Ports;
 import proglog.cli.Main;
@@ -22,10 +23,13 @@ public record ServeCommand(Path checkout) {
 
     /// Copies the supplied ACL into the `directory` of a cluster.
     public void copyAcl(Path directory) throws IOException {
-        Path acl = checkout.resolve("broker/topics/acl");
-        if (!Files.isDirectory(acl)) {
-            acl = checkout.resolve("ch05-security/acl"); // of a version without named logs
-        }
+        // Earlier versions, with which a benchmark compares this one, have it in other places.
+        Path acl =
+                Stream.of("broker/topics/acl", "ch10-deploy/logs/acl")
+                        .map(checkout::resolve)
+                        .filter(Files::isDirectory)
+                        .findFirst()
+                        .orElse(checkout.resolve("ch05-security/acl"));
         for (String name : List.of("model.conf", "policy.csv")) {
             Files.copy(acl.resolve(name), directory.resolve(name));
         }
