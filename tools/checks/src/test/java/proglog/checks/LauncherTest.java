@@ -478,7 +478,7 @@ final class LauncherTest {
         List<String> command = new ArrayList<>(List.of("./proglog"));
         command.addAll(List.of(arguments));
         Map<String, String> all = new HashMap<>(environment);
-        all.put("PATH", pathWithoutJava());
+        all.putIfAbsent("PATH", pathWithoutJava());
         all.putIfAbsent("XDG_CACHE_HOME", folder.resolve("cache").toString());
         return Outcome.of(tree, all, command);
     }
@@ -505,7 +505,6 @@ final class LauncherTest {
                                 "head",
                                 "mkdir",
                                 "readlink",
-                                "sleep",
                                 "rm",
                                 "sed",
                                 "touch",
