@@ -45,10 +45,10 @@ final class VariantLoader extends URLClassLoader {
         return new VariantLoader(folders.toArray(URL[]::new), parent);
     }
 
-    // The chapter's own folders, and those of a module inside it if the variant is of that module.
+    // The chapter's own folders, and those of a broker's module if the variant is of that module.
     private static boolean isLoadedAnew(Path place, Path variant) throws IOException {
         Path chapter = Path.of("").toRealPath();
-        if (place.resolve("../../..").normalize().equals(chapter)) {
+        if (place.resolve("../../..").normalize().equals(chapter.resolveSibling("broker"))) {
             Path classes = place.resolveSibling("classes");
             try (Stream<Path> files = Files.walk(variant)) {
                 return files.filter(Files::isRegularFile)
