@@ -5,20 +5,26 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.Registry;
 import proglog.named.v1.Reseed;
 
-/// Which partitions exist, as far as this node has applied the default log or has heard from
-/// another node that has applied more. Thread-safe; only one thread applies commands.
+/// The cluster's metadata, as far as this node has applied the default log or has heard from
+/// another node that has applied more: the partitions, and a *registry* of nodes, users and rules.
+/// Thread-safe; only one thread applies commands.
 ///
-/// The catalogue's commands and its snapshot section stop an older node, which would otherwise lose
-/// the catalogue.
+/// Partitions and registry each have their own kind of command and their own snapshot section.
+/// Those stop an older node, which would otherwise lose that part.
 final class Catalogue {
 
     private final Runnable onChange;
@@ -36,6 +42,13 @@ final class Catalogue {
         return state;
     }
 
+    /// Whether the node with this `report` knows of a later change of topics or of the registry.
+    boolean isBehind(NodeReport report) {
+        CatalogueState own = state;
+        return report.getPlacement() > own.getPlacement()
+                || report.getRegistryRevision() > own.getRegistry().getRevision();
+    }
+
     /// Whether a partition was ever created.
     boolean isInUse() {
         return state.getPlacement() != 0;
@@ -51,12 +64,21 @@ final class Catalogue {
     }
 
     static Bytes command(Change change) {
-        return CommandKind.command(CommandKind.CATALOGUE, change.toByteArray());
+        return CommandKind.command(
+                change.hasRegistry() ? CommandKind.REGISTRY : CommandKind.CATALOGUE,
+                change.toByteArray());
     }
 
     /// The catalogue after `change`, which is the entry at `index`.
     static CatalogueState after(CatalogueState before, Change change, long index) {
         CatalogueState.Builder after = before.toBuilder();
+        if (change.hasRegistry()) {
+            return after.setRegistry(
+                            RegistryChanges.after(
+                                    before.getRegistry(), change.getRegistry(), index))
+                    .setFormat(Math.max(before.getFormat(), ClusterFormat.REGISTRY))
+                    .build();
+        }
         if (change.hasReseed()) {
             before.getLogsMap()
                     .values()
@@ -127,7 +149,7 @@ final class Catalogue {
     private static long version(CatalogueState all) {
         return all.getLogsMap().values().stream()
                 .mapToLong(LogState::getRevision)
-                .reduce(all.getPlacement(), Math::max);
+                .reduce(Math.max(all.getPlacement(), all.getRegistry().getRevision()), Math::max);
     }
 
     /// Clears the catalogue before the default log is replayed from its beginning.
@@ -140,12 +162,26 @@ final class Catalogue {
         change(after(applied, decode(command), index));
     }
 
-    byte[] snapshot() {
-        return applied.toByteArray();
+    /// The sections of a snapshot, by kind.
+    SortedMap<Byte, byte[]> snapshot() {
+        CatalogueState all = applied;
+        return new TreeMap<>(
+                Map.of(
+                        CommandKind.CATALOGUE,
+                        all.toBuilder().clearRegistry().build().toByteArray(),
+                        CommandKind.REGISTRY,
+                        all.getRegistry().toByteArray()));
     }
 
-    void restore(byte[] snapshot) throws IOException {
-        change(CatalogueState.parseFrom(snapshot));
+    void restore(Map<Byte, byte[]> sections) throws IOException {
+        CatalogueState.Builder all =
+                CatalogueState.newBuilder()
+                        .mergeFrom(sections.getOrDefault(CommandKind.CATALOGUE, new byte[0]));
+        byte[] registry = sections.getOrDefault(CommandKind.REGISTRY, new byte[0]);
+        if (registry.length > 0) {
+            all.setRegistry(Registry.parseFrom(registry));
+        }
+        change(all.build());
     }
 
     /// Whether `change` stores or deletes partitions.
@@ -156,7 +192,7 @@ final class Catalogue {
     private static Change decode(ByteBuffer command) {
         try {
             Change change = Change.parseFrom(command);
-            if (!isAboutPartitions(change) && !change.hasReseed()) {
+            if (!isAboutPartitions(change) && !change.hasReseed() && !change.hasRegistry()) {
                 throw new CorruptLogException("a change of the catalogue is of a later version");
             }
             return change;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import proglog.CorruptLogException;
 import proglog.named.v1.CatalogueState;
 
-/// The formats of partitions. A node reports the newest that it reads, and no leader writes a
+/// The formats of stored data. A node reports the newest that it reads, and no leader writes a
 /// format before all nodes read it. Format 0 has only envelopes.
 final class ClusterFormat {
 
@@ -18,8 +18,11 @@ final class ClusterFormat {
     /// A leader trims the records that have expired. Nodes of the format before read those trims.
     static final int RETENTION_TRIMS = 3;
 
+    /// The catalogue has a registry of nodes, users and rules.
+    static final int REGISTRY = 4;
+
     /// The newest format that this node reads.
-    static final int OWN = RETENTION_TRIMS;
+    static final int OWN = REGISTRY;
 
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";

@@ -14,12 +14,14 @@ import proglog.Bytes;
 /// | 5 | chapter 8 | a packed batch, which here is a [KafkaBatch] | |
 /// | 6 | `kafka:groups` | a change of a group | the [GroupStore] |
 /// | 7 | a partition | a trim offset | the greatest one |
+/// | 8 | the default log | a change of the catalogue's registry | the registry |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;
     static final byte PARTITION = 4;
     static final byte GROUPS = 6;
     static final byte TRIM = 7;
+    static final byte REGISTRY = 8;
 
     private CommandKind() {}
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import proglog.Bytes;
@@ -18,7 +17,7 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
 
     @Override
     public boolean owns(byte kind) {
-        return kind == CommandKind.CATALOGUE;
+        return kind == CommandKind.CATALOGUE || kind == CommandKind.REGISTRY;
     }
 
     // A node that has repaired its files starts its engine again.
@@ -54,11 +53,11 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
 
     @Override
     public SortedMap<Byte, byte[]> snapshot() {
-        return new TreeMap<>(Map.of(CommandKind.CATALOGUE, catalogue.snapshot()));
+        return catalogue.snapshot();
     }
 
     @Override
     public void restore(Map<Byte, byte[]> sections) throws IOException {
-        catalogue.restore(sections.getOrDefault(CommandKind.CATALOGUE, new byte[0]));
+        catalogue.restore(sections);
     }
 }

@@ -48,12 +48,12 @@ record CatalogueEditor(
         return isFromLeader ? catalogue.state() : afterBarrier(deadline);
     }
 
-    /// Adopts the catalogue of a node that reports a later change of topics. So a node learns of a
-    /// deletion or a lower retention even if its disk is full, or if it cannot reach the leader.
+    /// Adopts the catalogue of a node that reports a later change of topics or of the registry. So
+    /// a node learns of a deletion, a lower retention or a revoked rule even if its disk is full,
+    /// or if it cannot reach the leader.
     void catchUp(NodeStatuses reports) {
         for (ClusterNode node : reports.nodes()) {
-            long own = catalogue.state().getPlacement();
-            if (reports.of(node.name()).filter(said -> said.getPlacement() > own).isPresent()) {
+            if (reports.of(node.name()).filter(catalogue::isBehind).isPresent()) {
                 var _ = read(node, false, Deadline.never());
             }
         }
@@ -112,22 +112,33 @@ record CatalogueEditor(
 
     private CatalogueState edit(
             String name, UnaryOperator<CatalogueState> wanted, boolean isOfTopic, Deadline asked) {
+        return converge(
+                "'%s'".formatted(name),
+                all ->
+                        Optional.of(change(all, wanted.apply(all), isOfTopic))
+                                .filter(Catalogue::isAboutPartitions),
+                asked);
+    }
+
+    /// Proposes what `missing` finds missing in the current catalogue, until that is nothing.
+    CatalogueState converge(
+            String what, Function<CatalogueState, Optional<Change>> missing, Deadline asked) {
         Deadline deadline = asked.atMost(PATIENCE);
         boolean mayHaveChanged = false;
         while (true) {
             try {
                 CatalogueState all = current(deadline);
-                Change change = change(all, wanted.apply(all), isOfTopic);
-                if (!Catalogue.isAboutPartitions(change)) {
+                Optional<Change> change = missing.apply(all);
+                if (change.isEmpty()) {
                     return all;
                 }
                 mayHaveChanged = true;
-                send(change, deadline);
+                send(change.get(), deadline);
             } catch (CommitLogException failure) {
                 if (!deadline.pause(PAUSE)) {
                     throw mayHaveChanged
                             ? new OutcomeUnknownException(
-                                    "the change of '%s' was not confirmed".formatted(name))
+                                    "the change of %s was not confirmed".formatted(what))
                             : failure;
                 }
             }

@@ -194,6 +194,7 @@ final class Reconciler {
                         .setIsStopping(isStopping)
                         .setIsOpening(node.opening().hasQueuedThreads())
                         .setPlacement(node.catalogue().state().getPlacement())
+                        .setRegistryRevision(node.registry().known().getRevision())
                         .setKafkaAddr(node.kafkaAddress().get());
         if (isDetailed) {
             report.setSpareBytes(node.disk().spare());

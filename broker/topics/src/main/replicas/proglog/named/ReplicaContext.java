@@ -69,6 +69,10 @@ record ReplicaContext(
         return editor.catalogue();
     }
 
+    RegistryEditor registry() {
+        return new RegistryEditor(editor, reports);
+    }
+
     /// Whether `partition` may be written in the [ClusterFormat] `format`.
     boolean allRead(int format, LogState partition) {
         return catalogue().state().getFormat() >= format

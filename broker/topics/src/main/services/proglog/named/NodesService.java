@@ -123,7 +123,8 @@ final class NodesService extends NodesGrpc.NodesImplBase {
         Calls.respond(
                 responses,
                 () -> {
-                    if (!Catalogue.isAboutPartitions(change) || change.hasReseed()) {
+                    if (Catalogue.isAboutPartitions(change) == change.hasRegistry()
+                            || change.hasReseed()) {
                         throw new IllegalArgumentException("this node does not know such a change");
                     }
                     routes.node().editor().propose(change, LogService.deadline());

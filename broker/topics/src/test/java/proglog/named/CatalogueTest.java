@@ -77,7 +77,8 @@ final class CatalogueTest {
         catalogue.learn(created);
         apply(5, create);
         assertThat(catalogue.state()).isEqualTo(deleted);
-        assertThat(catalogue.snapshot()).isEqualTo(created.toByteArray());
+        assertThat(catalogue.snapshot().get(CommandKind.CATALOGUE))
+                .isEqualTo(created.toByteArray());
 
         apply(9, delete);
         apply(12, Change.newBuilder().addPut(ORDERS).setPlacement(9));
