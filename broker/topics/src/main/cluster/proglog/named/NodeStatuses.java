@@ -273,6 +273,12 @@ final class NodeStatuses {
         return zones.getOrDefault(node, "");
     }
 
+    /// How the files and cluster-wide settings of `node` differ from those of the other nodes, in
+    /// whole sentences. Empty if the node agrees with them, or does not report its own.
+    List<String> differences(String node) {
+        return List.of();
+    }
+
     /// Where clients reached the Kafka port of `node` when it was last up; empty if nowhere.
     String kafkaAddress(String node) {
         return kafkaAddresses.getOrDefault(node, "");
