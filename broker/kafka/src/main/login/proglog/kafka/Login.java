@@ -208,7 +208,7 @@ final class Login extends ChannelInboundHandlerAdapter {
                 client,
                 () -> {
                     Outcome outcome = sasl.evaluate(token);
-                    client.channel().eventLoop().execute(() -> conclude(outcome, request));
+                    client.execute(() -> conclude(outcome, request));
                 });
     }
 

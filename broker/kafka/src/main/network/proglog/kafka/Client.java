@@ -1,10 +1,15 @@
 package proglog.kafka;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.DefaultChannelPromise;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import proglog.ConnectionSlots;
 import proglog.HostPort;
@@ -88,6 +93,22 @@ final class Client {
         log.log(
                 principal + action + safe.replaceAll("\\d+", ""),
                 () -> "%s of %s at %s: %s".formatted(action, principal, address, safe));
+    }
+
+    /// Sends `bytes`, and then runs `then`, also after a failure. It runs on the event loop, unless
+    /// that has ended: the listeners of a channel's own promise would then be lost.
+    void write(ByteBuf bytes, Runnable then) {
+        ChannelPromise sent = new DefaultChannelPromise(channel, ImmediateEventExecutor.INSTANCE);
+        var _ = channel.writeAndFlush(bytes, sent.addListener(_ -> then.run()));
+    }
+
+    /// Runs `task` on the event loop, unless the port is closed.
+    void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException _) {
+            // the channel is closed too
+        }
     }
 
     /// Closes the connection, and logs why.

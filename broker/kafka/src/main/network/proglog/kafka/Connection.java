@@ -388,17 +388,19 @@ final class Connection implements FrameReader.Receiver {
         written = sent;
         // In slices, to see its progress, and so that the client decrypts while the node encrypts.
         while (frame.readableBytes() > Transfer.STRIDE_BYTES) {
-            channel.writeAndFlush(frame.readRetainedSlice(Transfer.STRIDE_BYTES))
-                    .addListener(_ -> transfer.moved(Transfer.STRIDE_BYTES));
+            client.write(
+                    frame.readRetainedSlice(Transfer.STRIDE_BYTES),
+                    () -> transfer.moved(Transfer.STRIDE_BYTES));
         }
-        channel.writeAndFlush(frame)
-                .addListener(_ -> {
+        client.write(
+                frame,
+                () -> {
                     share.close();
                     transfer.end();
                     sent.complete(null);
                 });
         if (size > Limits.FREE_BYTES || !channel.isWritable()) {
-            channel.eventLoop().execute(transfer::watch);
+            client.execute(transfer::watch);
         }
     }
 }

@@ -2,7 +2,6 @@ package proglog.kafka;
 
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -87,11 +86,7 @@ final class Transfer {
 
     // For any thread.
     private void revoke() {
-        try {
-            client.channel().eventLoop().execute(this::cutOffIfStalled);
-        } catch (RejectedExecutionException _) {
-            // the port is closed
-        }
+        client.execute(this::cutOffIfStalled);
     }
 
     private void cutOffIfStalled() {
