@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import proglog.FreePorts;
 import proglog.grpc.Terminal;
@@ -22,6 +24,9 @@ final class TestCli implements AutoCloseable {
 
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
+    private static final Pattern CHANGED =
+            Pattern.compile("proglog: changed (the (?:local )?cluster .*)\\R");
+
     private final ClusterDirectory directory;
     private final int port;
     private final Map<String, String> environment;
@@ -29,7 +34,13 @@ final class TestCli implements AutoCloseable {
     /// The result of a command.
     ///
     /// @param records the bytes written for records, one char each
-    record Result(int exitCode, String printed, String records) {}
+    /// @param changed the cluster that it says it has changed, if any; `printed` lacks that line
+    record Result(int exitCode, String printed, String records, String changed) {
+
+        Result(int exitCode, String printed, String records) {
+            this(exitCode, printed, records, "");
+        }
+    }
 
     private TestCli(Path folder, int port, Map<String, String> environment) {
         this.directory = new ClusterDirectory(folder);
@@ -90,7 +101,9 @@ final class TestCli implements AutoCloseable {
         PrintWriter out = new PrintWriter(said, true);
         int exitCode = commands(in, records, arguments).setOut(out).setErr(out).execute(arguments);
         String printed = records.toString(StandardCharsets.ISO_8859_1);
-        return new Result(exitCode, said + printed, printed);
+        Matcher changed = CHANGED.matcher(said.toString());
+        String cluster = changed.find() ? changed.group(1) : "";
+        return new Result(exitCode, changed.replaceFirst("") + printed, printed, cluster);
     }
 
     /// Runs a command that writes its records to `records`.

@@ -51,6 +51,27 @@ final class TopicCommandsTest {
         assertThat(node.changes).containsExactly("create t:2 %s {}".formatted(added));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "topic create new, true",
+        "topic create t --if-not-exists, false",
+        "topic configure t --retain-age 1d, true",
+        "topic grow t --num 1, true",
+        "topic trim t --offset end --yes, true",
+        "topic trim u --offset end, false",
+        "topic delete t --yes, true",
+        "topic delete t, false",
+        "topic list, false",
+        "log create new, true",
+        "log configure u --retain-age 1d, true",
+        "log trim t --all, true",
+        "log delete t --yes, true"
+    })
+    void saysWhichClusterItHasChanged(String command, boolean changes) {
+        assertThat(node.run(command).changed())
+                .matches(changes ? "the cluster at \\S*127.0.0.1:\\d+.*" : "");
+    }
+
     @Test
     void deletesRecordsOnlyWithAConfirmation() {
         assertThat(node.rows(0, "topic delete t --yes")).containsExactly("deleted t");

@@ -26,6 +26,8 @@ abstract class ClientCommand implements Callable<Integer> {
     @Mixin private final ServerOptions server;
     @Spec private CommandSpec spec = CommandSpec.create();
 
+    private boolean hasChanged;
+
     ClientCommand(CommandContext context) {
         this(new ServerOptions(context));
     }
@@ -41,7 +43,19 @@ abstract class ClientCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (ClusterConnection cluster = server.cluster()) {
             return run(cluster);
+        } finally {
+            if (hasChanged) {
+                WaitNotice.end();
+                note("changed " + server.description());
+            }
         }
+    }
+
+    /// Notes that the command has changed the cluster. At its end, even after a failure, the
+    /// command then says which cluster that is, because a variable or a running local cluster may
+    /// have chosen it.
+    final void changed() {
+        hasChanged = true;
     }
 
     /// The channel of `cluster`, with the headers that each call is to have.

@@ -92,6 +92,18 @@ class ServerOptions implements LogConnection.Options {
                 name);
     }
 
+    /// Names the [#target] for the user, and says what has chosen it.
+    String description() throws IOException {
+        String at = "the cluster at " + target().address();
+        if (address.isPresent()) {
+            return at;
+        }
+        if (context.variable("PROGLOG_ADDR").isPresent()) {
+            return at + ", which PROGLOG_ADDR names";
+        }
+        return running().isEmpty() ? at : "the local cluster in " + context.clusterDirectory();
+    }
+
     /// `channel` with the headers that each call is to have.
     Channel withHeaders(Channel channel) {
         return ClientInterceptors.intercept(channel, ChannelOptions.attaching(headers));

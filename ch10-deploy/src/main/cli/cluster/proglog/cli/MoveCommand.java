@@ -91,13 +91,13 @@ final class MoveCommand extends ClientCommand {
         }
         for (LogInfo log : there) {
             String name = log.getName();
-            LogInfo moved =
-                    await(
-                            logs,
-                            change(
-                                    "the move of '%s'".formatted(name),
-                                    "log describe " + name,
-                                    () -> logs.move(name, from, to)));
+            LogInfo begun =
+                    change(
+                            "the move of '%s'".formatted(name),
+                            "log describe " + name,
+                            () -> logs.move(name, from, to));
+            changed();
+            LogInfo moved = await(logs, begun);
             out().println(
                             "%s is on %s"
                                     .formatted(

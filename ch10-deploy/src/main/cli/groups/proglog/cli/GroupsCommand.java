@@ -194,6 +194,7 @@ final class GroupsCommand extends ClientCommand {
                 partitions.isEmpty()
                         ? () -> logs.deleteGroup(name)
                         : () -> logs.deleteGroupOffsets(name, partitions));
+        changed();
         out().println(VisibleText.line("deleted " + what));
     }
 
@@ -215,7 +216,10 @@ final class GroupsCommand extends ClientCommand {
         Map<String, Long> before = GroupTables.committed(group);
         Table table = new Table("log", "previous", "position", "lag");
         for (var move :
-                new PositionReset(GroupPositions.PREFIX + group.getName(), this::channel)
+                new PositionReset(
+                                GroupPositions.PREFIX + group.getName(),
+                                this::channel,
+                                this::changed)
                         .to(to, selected)) {
             String log = move.log().name().orElseThrow();
             table.add(

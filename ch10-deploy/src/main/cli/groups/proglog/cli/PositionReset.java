@@ -22,7 +22,9 @@ import proglog.loadbalance.ConsumerOffsets;
 ///
 /// @param consumer the name of a consumer, or of a group after [GroupPositions#PREFIX]
 /// @param channels gives the channel on which the position in a log is saved
-record PositionReset(String consumer, Function<ClusterConnection, Channel> channels) {
+/// @param onChange runs after each position that is saved
+record PositionReset(
+        String consumer, Function<ClusterConnection, Channel> channels, Runnable onChange) {
 
     /// For the help of `--reset`.
     static final String PLACES =
@@ -49,6 +51,7 @@ record PositionReset(String consumer, Function<ClusterConnection, Channel> chann
                             : "the reset in partition %s of %s".formatted(done + 1, moves.size()));
             try {
                 save(moves.get(done).log(), moves.get(done).position());
+                onChange.run();
             } catch (RuntimeException failure) {
                 throw after(done, failure);
             }

@@ -133,7 +133,7 @@ final class PositionsCommand extends ClientCommand {
 
     private void reset(String consumer, String to, List<SelectedLog> logs) {
         List<Saved> after =
-                new PositionReset(consumer, this::channel)
+                new PositionReset(consumer, this::channel, this::changed)
                         .to(to, logs).stream()
                                 .map(moved ->
                                         new Saved(
@@ -154,6 +154,7 @@ final class PositionsCommand extends ClientCommand {
             } catch (RuntimeException failure) {
                 throw PositionReset.after(done, failure);
             }
+            changed();
             String where = server.topic().isPresent() ? " in partition " + all.indexOf(saved) : "";
             note(
                     "deleted the position of '%s'%s, which was %s"

@@ -14,11 +14,13 @@ final class ConnectionAdvice {
             List.of(
                     Map.entry(
                             "Connection refused",
-                            "no server listens there: start it (a local cluster: ./proglog up), or"
+                            "no server listens there: start it (./proglog dev, or ./proglog up), or"
                                     + " correct --addr"),
                     Map.entry("may require TLS", "add --certs <dir>; " + OTHER_PORT),
                     Map.entry("does not speak gRPC", OTHER_PORT),
-                    Map.entry("does not speak TLS", "leave out --certs; " + OTHER_PORT));
+                    Map.entry(
+                            "does not speak TLS",
+                            "leave out --certs, and unset PROGLOG_CERTS; " + OTHER_PORT));
 
     private ConnectionAdvice() {}
 

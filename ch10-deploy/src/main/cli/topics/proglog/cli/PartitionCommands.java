@@ -122,6 +122,9 @@ final class PartitionCommands {
             if (exists.isPresent() && !mayExist) {
                 throw exists.get();
             }
+            if (exists.isEmpty()) {
+                changed();
+            }
             try {
                 if (partitions == 1) {
                     LogTables.print(logs.describe(log), out());
@@ -209,6 +212,7 @@ final class PartitionCommands {
         void run(Logs logs, String log) {
             options.check();
             options.apply(logs, log, "log describe " + log).forEach(out()::println);
+            changed();
         }
     }
 
@@ -253,6 +257,7 @@ final class PartitionCommands {
 
         private void delete(String log, Runnable request) {
             perform("the deletion of '%s'".formatted(log), "log list", request);
+            changed();
             out().println("deleted " + log);
         }
 
@@ -304,6 +309,7 @@ final class PartitionCommands {
                             "the recovery of '%s'".formatted(log),
                             "log describe " + log,
                             () -> logs.recover(log));
+            changed();
             out().println(
                             "%s continues from its replica on %s"
                                     .formatted(log, recovered.getCopies(0).getNode()));

@@ -153,6 +153,7 @@ final class TopicCommands {
         private void create(Logs logs, String topic) {
             int count = partitions == DEFAULT ? 1 : partitions;
             if (options.create(logs, topic, count, "topic describe " + topic).isEmpty()) {
+                changed();
                 out().println("created %s with %s".formatted(topic, partitions(count)));
                 if (replicas != DEFAULT) {
                     noteReplicas(logs, topic);
@@ -195,16 +196,13 @@ final class TopicCommands {
         List<Step> plan(Proglog cluster) throws IOException {
             options.check();
             return select(names, cluster.logs()).keySet().stream()
-                    .map(topic ->
-                            new Step(
-                                    topic,
-                                    () ->
-                                            options.apply(
-                                                            cluster.logs(),
-                                                            topic,
-                                                            "topic describe " + topic)
-                                                    .forEach(out()::println)))
+                    .map(topic -> new Step(topic, () -> configure(cluster.logs(), topic)))
                     .toList();
+        }
+
+        private void configure(Logs logs, String topic) {
+            options.apply(logs, topic, "topic describe " + topic).forEach(out()::println);
+            changed();
         }
     }
 
@@ -272,6 +270,7 @@ final class TopicCommands {
                         "another client has just added partitions to '%1$s'; see ./proglog topic describe %1$s"
                                 .formatted(topic));
             }
+            changed();
             out().println("%s has %s".formatted(topic, partitions(present + more)));
             note(
                     "many keys of '%s' now map to other partitions, so a consumer may read a key's new records before its old ones"
@@ -347,6 +346,7 @@ final class TopicCommands {
                     "the deletion of '%s'".formatted(topic),
                     "topic list",
                     discardsOffsets ? logs::discardGroupOffsets : () -> logs.delete(topic));
+            changed();
             out().println("deleted " + topic);
             partitions.forEach(partition -> LogTables.survivors(partition).ifPresent(this::note));
         }

@@ -94,7 +94,7 @@ final class TopicTrimCommand extends TopicChangeCommand {
                                 first > there.first()
                                         ? new OffsetRange(there.first(), first).toString()
                                         : "-"));
-                steps.add(new Step(log, () -> trim(logs, log, name, first, topic.getKey())));
+                steps.add(new Step(log, () -> trim(logs, log, name, there, first, topic.getKey())));
             }
         }
         if (deletes && !isConfirmed) {
@@ -141,12 +141,16 @@ final class TopicTrimCommand extends TopicChangeCommand {
         return chosen.isEmpty() ? IntStream.range(0, count).boxed().toList() : List.copyOf(chosen);
     }
 
-    private void trim(Logs logs, String log, String name, long first, String topic) {
+    private void trim(
+            Logs logs, String log, String name, OffsetRange before, long first, String topic) {
         OffsetRange left =
                 change(
                         "the trim of " + name,
                         "topic describe " + topic,
                         () -> logs.trim(log, first));
+        if (first > before.first()) {
+            changed();
+        }
         out().println("%s has the offsets %s".formatted(name, left));
     }
 }

@@ -57,6 +57,7 @@ final class TrimCommand extends ClientCommand {
                         "the trim of '%s'".formatted(name),
                         "log describe " + name,
                         () -> logs.trim(name, before.orElseGet(() -> logs.trim(name, 0).next())));
+        changed();
         out().println("%s has the offsets %s".formatted(name, left));
         StandardOutput.requireWritten(out());
         return ExitCode.OK;
