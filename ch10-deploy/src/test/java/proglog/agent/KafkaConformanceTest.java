@@ -1,6 +1,7 @@
 package proglog.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -131,7 +136,47 @@ final class KafkaConformanceTest {
                 .contains(
                         "auto.create.topics.enable=true",
                         "default.replication.factor=1",
-                        "num.partitions=2");
+                        "num.partitions=2",
+                        "min.insync.replicas=1",
+                        "log.retention.ms=-1",
+                        "log.cleanup.policy=delete",
+                        "inter.broker.protocol.version=2.8-IV1");
+    }
+
+    @Test
+    void deletesTheThrottleOfABrokerButSetsNone() throws Exception {
+        var broker =
+                new ConfigResource(
+                        ConfigResource.Type.BROKER,
+                        admin.describeCluster().controller().get().idString());
+        var throttle = new ConfigEntry("leader.replication.throttled.rate", "1000");
+
+        admin.incrementalAlterConfigs(
+                        Map.of(broker, List.of(new AlterConfigOp(throttle, OpType.DELETE))))
+                .all()
+                .get();
+        assertThatThrownBy(() ->
+                        admin.incrementalAlterConfigs(
+                                        Map.of(
+                                                broker,
+                                                List.of(new AlterConfigOp(throttle, OpType.SET))))
+                                .all()
+                                .get())
+                .hasMessageContaining("leave out --throttle");
+    }
+
+    @Test
+    void createsNoTopicUnderANameThatKafkaReserves() throws IOException {
+        assertThat(Errors.forCode(metadata("__consumer_offsets", true).errorCode()))
+                .isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
+        assertThatThrownBy(() ->
+                        admin.createTopics(
+                                        List.of(new NewTopic("__transaction_state", 1, (short) 1)))
+                                .all()
+                                .get())
+                .hasMessageContaining("Kafka reserves");
+        assertThat(Errors.forCode(metadata("__consumer_offsets", false).errorCode()))
+                .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test

@@ -29,7 +29,9 @@ import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
@@ -56,6 +58,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -555,8 +558,44 @@ final class KafkaPortTest {
                 "");
         assertFails(
                 admin.alterPartitionReassignments(Map.of(FIRST, Optional.empty())).all(),
+                NoReassignmentInProgressException.class,
+                "no move");
+    }
+
+    @Test
+    void honoursTheAssignmentsOfNewPartitionsAndANewOrder() throws Exception {
+        List<Integer> ids =
+                admin.describeCluster().nodes().get().stream().map(one -> one.id()).toList();
+        List<Integer> rotated = List.of(ids.get(1), ids.get(2), ids.get(0));
+        assertFails(
+                admin.createTopics(List.of(new NewTopic("orders", Map.of(0, ids.subList(0, 2)))))
+                        .all(),
                 InvalidReplicaAssignmentException.class,
-                "log move");
+                "must name 3");
+
+        admin.createTopics(List.of(new NewTopic("orders", Map.of(0, ids, 1, ids.reversed()))))
+                .all()
+                .get();
+        admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(3, List.of(ids))))
+                .all()
+                .get();
+        admin.alterPartitionReassignments(
+                        Map.of(FIRST, Optional.of(new NewPartitionReassignment(rotated))))
+                .all()
+                .get();
+
+        assertThat(admin.describeTopics(List.of("orders")).allTopicNames().get().values())
+                .flatMap(topic -> topic.partitions())
+                .map(partition -> partition.replicas().stream().map(one -> one.id()).toList())
+                .containsExactly(rotated, ids.reversed(), ids);
+        try (Admin shop = kafka.admin("shop")) {
+            assertFails(
+                    shop.alterPartitionReassignments(
+                                    Map.of(FIRST, Optional.of(new NewPartitionReassignment(ids))))
+                            .all(),
+                    TopicAuthorizationException.class,
+                    "");
+        }
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
@@ -138,7 +139,18 @@ final class DevCommandTest {
                 .contains("for 'returns' it is 1, not 3");
         assertThat(cli.run("groups").printed()).contains("billing");
         assertThat(cli.run("topic", "grow", "thrice", "--partitions", "3").exitCode()).isZero();
-        assertThat(cli.run("groups", "billing", "--delete", "--yes").exitCode()).isZero();
+        for (String change :
+                List.of(
+                        "groups billing --topic orders --reset first",
+                        "groups billing --delete --yes",
+                        "positions --topic orders audit --reset first",
+                        "positions --topic orders audit --delete")) {
+            TestCli.Result result = cli.run(change.split(" "));
+            assertThat(result.exitCode()).as(result.printed()).isZero();
+            assertThat(result.changed()).isEqualTo("the cluster at 127.0.0.1:" + cli.port());
+        }
+        assertThat(cli.run("topic", "create", "__consumer_offsets").printed())
+                .contains("Kafka reserves");
         assertThat(cli.run("rebalance").exitCode()).isZero();
         assertThat(cli.run("backup", "--to", scratch.resolve("backup").toString()).exitCode())
                 .isZero();
@@ -148,6 +160,24 @@ final class DevCommandTest {
         assertThat(get("localhost", "/console/topics")).contains("200", "orders");
         assertThat(get("localhost", "/health/ready")).startsWith("HTTP/1.1 200");
         assertThat(get("rebound.example", "/logs/orders/records/0")).startsWith("HTTP/1.1 403");
+    }
+
+    @Test
+    void givesOnlyAdviceThatItsUserCanFollow() throws Exception {
+        environment.put("PROGLOG_MAX_LOG_COPIES", "1");
+        start("--port=" + port);
+        assertThat(cli.run("topic", "create", "one").exitCode()).isZero();
+
+        assertThat(cli.run("topic", "create", "two").printed())
+                .contains("PROGLOG_MAX_LOG_COPIES")
+                .doesNotContain("add nodes");
+        assertThat(cli.run("log", "move", "one", "--from", "dev-1").printed())
+                .contains("single node");
+        assertThat(cli.run("rebalance", "--without", "dev-1").printed()).contains("single node");
+        try (Admin admin = Admin.create(client())) {
+            assertThatThrownBy(() -> admin.describeAcls(AclBindingFilter.ANY).values().get())
+                    .hasMessageContaining("proglog dev");
+        }
     }
 
     @Test

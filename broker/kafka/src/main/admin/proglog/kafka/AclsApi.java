@@ -50,8 +50,10 @@ final class AclsApi {
 
     private static ApiException disabled() {
         return Errors.SECURITY_DISABLED.exception(
-                "this port has no ACL, because kafka-plaintext is set; remove that setting to"
-                        + " enforce the acl-policy-file");
+                DevAdvice.choose(
+                        "proglog dev has no ACL; to try one, use a cluster of proglog up",
+                        "this port has no ACL, because kafka-plaintext is set; remove that setting"
+                                + " to enforce the acl-policy-file"));
     }
 
     private static Stream<AclBinding> bindings(AclEntry entry) {

@@ -1,6 +1,7 @@
 package proglog.kafka;
 
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
@@ -35,10 +36,10 @@ record AdminApis(ClusterApi cluster, ReplicasApi replicas, ProducersApi producer
             case ElectLeadersRequestData asked -> replicas.elect(asked, caller);
             case ListPartitionReassignmentsRequestData asked ->
                     replicas.reassignments(asked, caller);
-            case AlterPartitionReassignmentsRequestData _ ->
-                    throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
-                            "Kafka's tools can only list reassignments here: move a replica with"
-                                    + " proglog log move");
+            case AlterPartitionReassignmentsRequestData asked ->
+                    new ReassignmentsApi(replicas.topics()).alter(asked, caller);
+            case AlterReplicaLogDirsRequestData asked ->
+                    new ReassignmentsApi(replicas.topics()).alterDirectories(asked, caller);
             default -> throw Errors.UNSUPPORTED_VERSION.exception();
         };
     }

@@ -1,42 +1,140 @@
 package proglog.kafka;
 
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
+import proglog.named.TopicSetting;
+import proglog.named.Topics;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
 
-/// The settings of a broker that clients read before they create a topic. None can be changed.
-final class BrokerConfig {
+/// The settings of this broker under Kafka's names, with its defaults for topics. None can be
+/// changed. Thread-safe.
+///
+/// @param autoCreated the partitions of a topic that is created on first use, or 0
+record BrokerConfig(Topics topics, int autoCreated) {
 
-    private BrokerConfig() {}
+    private static final Pattern ONLY_OF_TOPICS =
+            Pattern.compile(".*\\.throttled\\.replicas|remote\\.(storage|log)\\..*|errors\\..*");
 
-    /// @param autoCreated the partitions of a topic that is created on first use, or 0
-    static List<DescribeConfigsResourceResult> of(Brokers brokers, String self, int autoCreated) {
-        return List.of(
-                setting("auto.create.topics.enable", autoCreated > 0, "Set by kafka-auto-create."),
-                setting("broker.rack", "", "Set by zone.")
-                        .setValue(brokers.rack(self))
-                        .setConfigType(ConfigType.STRING.id()),
+    /// Whether a broker of Kafka has a default for `setting`.
+    static boolean hasDefaultOf(TopicSetting setting) {
+        return !ONLY_OF_TOPICS.matcher(setting.name()).matches();
+    }
+
+    /// All settings, by name. As in Kafka, a broker describes only itself.
+    List<DescribeConfigsResourceResult> describe(String broker, boolean withSynonyms) {
+        Brokers brokers = new Brokers(topics.brokers());
+        int id = brokers.id(topics.self());
+        if (!broker.equals(String.valueOf(id))) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "this is the broker %s; ask each broker for its own settings".formatted(id));
+        }
+        int replicas = Math.min(3, brokers.nodes().size());
+        return Stream.concat(own(brokers, replicas), defaults(replicas))
+                .map(one -> withSynonyms ? withSynonym(one) : one)
+                .sorted(Comparator.comparing(DescribeConfigsResourceResult::name))
+                .toList();
+    }
+
+    private Stream<DescribeConfigsResourceResult> own(Brokers brokers, int replicas) {
+        int id = brokers.id(topics.self());
+        String autoCreate =
+                DevAdvice.choose(
+                        "Set by the KAFKA_ variable of this name.", "Set by kafka-auto-create.");
+        return Stream.of(
+                setting("auto.create.topics.enable", autoCreated > 0, autoCreate),
                 setting(
-                        "default.replication.factor",
-                        Math.min(3, brokers.nodes().size()),
-                        "Applies to every topic."),
+                        "auto.leader.rebalance.enable",
+                        true,
+                        "A preferred replica leads once it is in sync."),
+                setting("broker.id", id, "The same as node.id."),
+                setting("broker.rack", "", "Set by zone.").setValue(brokers.rack(topics.self())),
+                setting("default.replication.factor", replicas, "Applies to every topic."),
                 setting("delete.topic.enable", true, "Requires the manage permission."),
                 setting(
-                        "message.max.bytes",
-                        Limits.BATCH_BYTES,
-                        "The limit of a batch on the wire."),
-                setting("num.partitions", Math.max(1, autoCreated), "Set by kafka-auto-create."));
+                        "inter.broker.protocol.version",
+                        ServedVersions.KAFKA_RELEASE,
+                        "This is Proglog. It has at least this release's version of each request"
+                                + " that it serves."),
+                setting("node.id", id, "The id of the node " + topics.self() + "."),
+                setting("num.partitions", Math.max(1, autoCreated), autoCreate),
+                setting(
+                        "offsets.topic.replication.factor",
+                        replicas,
+                        "Of the partition kafka:groups."));
+    }
+
+    // What a new topic would show.
+    private Stream<DescribeConfigsResourceResult> defaults(int replicas) {
+        LogState.Builder partition = topics.usual().toBuilder();
+        Stream.generate(CopyState::getDefaultInstance)
+                .limit(replicas)
+                .forEach(partition::addCopies);
+        return topics.settings(partition.build()).stream()
+                .filter(BrokerConfig::hasDefaultOf)
+                .map(one ->
+                        setting(
+                                        one.brokerName(),
+                                        one.defaultValue(),
+                                        "The default of a topic's " + one.name() + ".")
+                                .setConfigType(ConfigType.valueOf(one.type()).id())
+                                .setConfigSource(ConfigSource.DEFAULT_CONFIG.id()));
     }
 
     private static DescribeConfigsResourceResult setting(String name, Object value, String about) {
+        ConfigType type =
+                switch (value) {
+                    case Boolean _ -> ConfigType.BOOLEAN;
+                    case Integer _ -> ConfigType.INT;
+                    default -> ConfigType.STRING;
+                };
         return new DescribeConfigsResourceResult()
                 .setName(name)
                 .setValue(value.toString())
-                .setConfigType(
-                        (value instanceof Boolean ? ConfigType.BOOLEAN : ConfigType.INT).id())
+                .setConfigType(type.id())
                 .setConfigSource(ConfigSource.STATIC_BROKER_CONFIG.id())
                 .setReadOnly(true)
                 .setDocumentation(about);
+    }
+
+    private static DescribeConfigsResourceResult withSynonym(DescribeConfigsResourceResult one) {
+        return one.setSynonyms(
+                List.of(
+                        new DescribeConfigsSynonym()
+                                .setName(one.name())
+                                .setValue(one.value())
+                                .setSource(one.configSource())));
+    }
+
+    /// Accepts only deletions, which are done already: a broker has no dynamic settings.
+    /// `kafka-reassign-partitions` deletes its throttles after each verification and cancellation.
+    static void requireNoChange(Collection<AlterableConfig> operations) {
+        for (AlterableConfig one : operations) {
+            if (one.configOperation() == OpType.DELETE.id()) {
+                continue;
+            }
+            if (one.name().endsWith(".replication.throttled.rate")) {
+                throw Errors.INVALID_CONFIG.exception(
+                        "Proglog cannot limit the rate of a reassignment: leave out --throttle, and"
+                                + " move few partitions at a time"
+                                + DevAdvice.choose("", ", or use proglog rebalance --throttle"));
+            }
+            throw Errors.INVALID_REQUEST.exception(
+                    "a broker's settings cannot be changed while it runs; change those of a topic,"
+                            + " or "
+                            + DevAdvice.choose(
+                                    "see proglog dev --help",
+                                    "see proglog config for those of the node"));
+        }
     }
 }

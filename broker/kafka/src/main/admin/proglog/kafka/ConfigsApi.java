@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,9 +58,10 @@ record ConfigsApi(Topics topics, int autoCreated) {
         List<String> wanted = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
         // Without a name, it asks for what has been changed on all brokers.
         if (asked.resourceType() == BROKER && !asked.resourceName().isEmpty()) {
-            BrokerConfig.of(new Brokers(topics.brokers()), topics.self(), autoCreated).stream()
-                    .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
-                    .forEach(result.configs()::add);
+            new BrokerConfig(topics, autoCreated)
+                    .describe(asked.resourceName(), withSynonyms).stream()
+                            .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
+                            .forEach(result.configs()::add);
         }
         if (asked.resourceType() != TOPIC) {
             return;
@@ -95,6 +97,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
                             repeats,
                             request.validateOnly(),
                             caller,
+                            settings,
                             (chosen, all) -> {
                                 chosen.clear();
                                 TopicConfig.alter(chosen, settings, all);
@@ -125,6 +128,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
                             repeats,
                             request.validateOnly(),
                             caller,
+                            asked.configs(),
                             (chosen, all) -> TopicConfig.alter(chosen, asked.configs(), all));
             response.responses()
                     .add(
@@ -142,9 +146,15 @@ record ConfigsApi(Topics topics, int autoCreated) {
             Repeats<Resource> repeats,
             boolean onlyChecks,
             Caller caller,
+            Collection<AlterableConfig> operations,
             BiConsumer<Map<String, String>, List<TopicSetting>> change) {
         return TopicConfig.attempt(() -> {
             repeats.requireOnce(resource);
+            if (resource.type() == BROKER) {
+                caller.requireAnyPermission();
+                BrokerConfig.requireNoChange(operations);
+                return;
+            }
             if (resource.type() != TOPIC || resource.name().isEmpty()) { // or the defaults of all
                 throw Errors.INVALID_REQUEST.exception(
                         "only the settings of a topic can be changed");

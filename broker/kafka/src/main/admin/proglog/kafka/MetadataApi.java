@@ -23,6 +23,7 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import proglog.Deadline;
 import proglog.HostPort;
 import proglog.LogUnavailableException;
+import proglog.grpc.RejectedException;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -154,7 +155,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
         if (autoCreated == 0 || !caller.mayOnTopic(topic, Action.MANAGE)) {
             String advice =
                     autoCreated == 0
-                            ? "set kafka-auto-create"
+                            ? DevAdvice.choose(
+                                    "start proglog dev without"
+                                            + " KAFKA_AUTO_CREATE_TOPICS_ENABLE=false",
+                                    "set kafka-auto-create")
                             : "give the client the permission manage on it";
             KafkaErrors.report(
                     new ApiError(
@@ -167,6 +171,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 KafkaErrors.ofTopic(() -> {
                     try {
                         topics.createOnFirstUse(topic, autoCreated);
+                    } catch (RejectedException reserved) {
+                        throw Errors.INVALID_TOPIC_EXCEPTION.exception(reserved.getMessage());
                     } catch (StatusRuntimeException rejection) {
                         if (rejection.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                             throw Errors.POLICY_VIOLATION.exception(
@@ -175,8 +181,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                         }
                     }
                 });
-        return error.is(Errors.POLICY_VIOLATION) && topics.partitions(topic).isEmpty()
-                ? Errors.POLICY_VIOLATION
+        boolean isFinal =
+                error.is(Errors.POLICY_VIOLATION) || error.is(Errors.INVALID_TOPIC_EXCEPTION);
+        return isFinal && topics.partitions(topic).isEmpty()
+                ? error.error()
                 : Errors.LEADER_NOT_AVAILABLE;
     }
 

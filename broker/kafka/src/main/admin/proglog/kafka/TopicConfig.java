@@ -28,13 +28,19 @@ final class TopicConfig {
 
     private TopicConfig() {}
 
-    /// Runs `work`, which sets settings, and returns its error.
+    /// Runs `work`, which changes a topic, and returns its error. The reason of a rejection by the
+    /// partitions is the name of Kafka's error.
     static ApiError attempt(Runnable work) {
         return KafkaErrors.ofTopic(() -> {
             try {
                 work.run();
             } catch (RejectedException invalid) {
-                throw Errors.INVALID_CONFIG.exception(invalid.getMessage());
+                String reason = RejectedException.reasonOf(invalid).orElseThrow();
+                throw Stream.of(Errors.values())
+                        .filter(error -> error.name().equals(reason))
+                        .findAny()
+                        .orElse(Errors.INVALID_CONFIG)
+                        .exception(invalid.getMessage());
             }
         });
     }
@@ -58,7 +64,9 @@ final class TopicConfig {
             if (setting.isChosen()) {
                 result.synonyms().add(synonym(setting.name(), setting.value(), true));
             }
-            result.synonyms().add(synonym(setting.brokerName(), setting.defaultValue(), false));
+            if (BrokerConfig.hasDefaultOf(setting)) {
+                result.synonyms().add(synonym(setting.brokerName(), setting.defaultValue(), false));
+            }
         }
         return result;
     }

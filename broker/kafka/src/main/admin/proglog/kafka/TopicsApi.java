@@ -2,13 +2,14 @@ package proglog.kafka;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
@@ -22,7 +23,6 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
@@ -89,16 +89,18 @@ record TopicsApi(Topics topics, int usualPartitions) {
             CreatableTopicResult result) {
         requireName(topic.name());
         requireNew(topic.name());
-        requireNoAssignments(topic.assignments());
+        List<List<String>> replicas = assigned(topic);
         int nodes = topics.brokers().size();
         if (topic.replicationFactor() != NOT_SET
                 && (topic.replicationFactor() < 1 || topic.replicationFactor() > nodes)) {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
                     "the cluster has %s nodes; leave the replication factor out".formatted(nodes));
         }
-        int partitions = topic.numPartitions() == NOT_SET ? usualPartitions : topic.numPartitions();
+        int usual = replicas.isEmpty() ? usualPartitions : replicas.size();
+        int partitions = topic.numPartitions() == NOT_SET ? usual : topic.numPartitions();
         Map<String, String> settings = TopicConfig.read(topic.configs());
-        LogState first = add(topic.name(), 0, partitions, settings, onlyChecks, leaders);
+        requireGrowth(0, partitions);
+        LogState first = add(topic.name(), 0, partitions, replicas, settings, onlyChecks, leaders);
         result.setNumPartitions(partitions)
                 .setReplicationFactor((short) Math.min(3, nodes))
                 .setTopicId(MetadataApi.id(List.of(first)))
@@ -108,10 +110,35 @@ record TopicsApi(Topics topics, int usualPartitions) {
                                 .toList());
     }
 
-    private static void requireNoAssignments(@Nullable Collection<?> assignments) {
-        if (assignments != null && !assignments.isEmpty()) {
+    // Empty if the cluster is to place the replicas.
+    private List<List<String>> assigned(CreatableTopic topic) {
+        if (!topic.assignments().isEmpty()
+                && (topic.numPartitions() != NOT_SET || topic.replicationFactor() != NOT_SET)) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "with a replica assignment, the number of partitions and the replication factor"
+                            + " must be -1");
+        }
+        return new BrokerLists(new Brokers(topics.brokers())).ofTopic(topic.assignments());
+    }
+
+    private List<List<String>> assigned(CreatePartitionsTopic topic, int added) {
+        List<CreatePartitionsAssignment> asked =
+                Objects.requireNonNullElse(topic.assignments(), List.of());
+        if (!asked.isEmpty() && asked.size() != added) {
             throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
-                    "Proglog places the replicas itself; proglog log move moves one");
+                    "the topic gets %s more partitions, but the assignment names %s"
+                            .formatted(added, asked.size()));
+        }
+        BrokerLists lists = new BrokerLists(new Brokers(topics.brokers()));
+        return asked.stream().map(one -> lists.nodes(one.brokerIds())).toList();
+    }
+
+    private static void requireGrowth(int from, int to) {
+        if (to <= from || to > MAX_PARTITIONS) {
+            throw (to <= from ? Errors.INVALID_PARTITIONS : Errors.POLICY_VIOLATION)
+                    .exception(
+                            "the topic has %s partitions, and the new count must be %s to %s"
+                                    .formatted(from, from + 1, MAX_PARTITIONS));
         }
     }
 
@@ -119,14 +146,12 @@ record TopicsApi(Topics topics, int usualPartitions) {
             String topic,
             int from,
             int to,
+            List<List<String>> replicas,
             Map<String, String> settings,
             boolean onlyChecks,
             Deadline leaders) {
-        if (to <= from || to > MAX_PARTITIONS) {
-            throw (to <= from ? Errors.INVALID_PARTITIONS : Errors.POLICY_VIOLATION)
-                    .exception(
-                            "the topic has %s partitions, and the new count must be %s to %s"
-                                    .formatted(from, from + 1, MAX_PARTITIONS));
+        if (!replicas.isEmpty()) {
+            return topics.admin().createOn(replicas, topic, from, settings, onlyChecks, leaders);
         }
         return onlyChecks
                 ? topics.check(topic, from, to, settings)
@@ -140,15 +165,16 @@ record TopicsApi(Topics topics, int usualPartitions) {
                 new Repeats<>("topic", request.topics().stream().map(CreatePartitionsTopic::name));
         for (CreatePartitionsTopic topic : request.topics()) {
             ApiError error =
-                    KafkaErrors.ofTopic(() -> {
+                    TopicConfig.attempt(() -> {
                         repeats.requireOnce(topic.name());
                         int before = managed(topics, topic.name(), caller).size();
-                        requireNoAssignments(topic.assignments());
+                        requireGrowth(before, topic.count());
                         var _ =
                                 add(
                                         topic.name(),
                                         before,
                                         topic.count(),
+                                        assigned(topic, topic.count() - before),
                                         Map.of(),
                                         request.validateOnly(),
                                         leaders);

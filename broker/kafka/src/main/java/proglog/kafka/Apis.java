@@ -210,7 +210,10 @@ final class Apis implements RequestHandler {
                             "a client logs in once, at the start of its connection");
             case SaslHandshakeRequestData _ ->
                     throw Errors.UNSUPPORTED_SASL_MECHANISM.exception(
-                            "SASL needs TLS and a users file, which proglog user add creates");
+                            DevAdvice.choose(
+                                    "proglog dev has no log-in: set security.protocol=PLAINTEXT",
+                                    "SASL needs TLS and a users file, which proglog user add"
+                                            + " creates"));
             case MetadataRequestData _ -> metadata.describe((MetadataRequest) body, caller);
             case FindCoordinatorRequestData asked -> metadata.findCoordinator(asked, caller);
             case InitProducerIdRequestData asked -> produce.newProducer(asked, caller);

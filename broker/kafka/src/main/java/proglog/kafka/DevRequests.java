@@ -31,7 +31,7 @@ record DevRequests(RequestHandler apis, HostPort advertised) implements RequestH
                     .filter(topic -> topic.replicationFactor() > 1)
                     .forEach(topic -> topic.setReplicationFactor((short) 1));
         }
-        apis.handle(request, connection);
+        DevAdvice.during(() -> apis.handle(request, connection));
     }
 
     @Override

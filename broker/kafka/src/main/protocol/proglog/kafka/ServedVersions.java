@@ -11,6 +11,10 @@ enum ServedVersions {
     WITHOUT_SASL,
     WITH_SASL;
 
+    /// The newest release of Kafka of which the port has the latest version of each request that it
+    /// serves.
+    static final String KAFKA_RELEASE = "2.8-IV1";
+
     // Later versions bring topic ids in place of names, transactions or tiered storage.
     private static final Map<ApiKeys, Integer> LATEST =
             new EnumMap<>(
@@ -28,7 +32,8 @@ enum ServedVersions {
                             Map.entry(ApiKeys.DESCRIBE_PRODUCERS, 0),
                             Map.entry(ApiKeys.ELECT_LEADERS, 2),
                             Map.entry(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0),
-                            Map.entry(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 0),
+                            Map.entry(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 1),
+                            Map.entry(ApiKeys.ALTER_REPLICA_LOG_DIRS, 2),
                             Map.entry(ApiKeys.INIT_PRODUCER_ID, 4),
                             Map.entry(ApiKeys.PRODUCE, 12),
                             Map.entry(ApiKeys.FETCH, 12),

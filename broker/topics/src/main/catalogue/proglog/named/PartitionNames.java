@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import proglog.grpc.RejectedException;
 import proglog.named.v1.LogState;
 import proglog.security.Authorizer;
 import proglog.security.LogText;
@@ -19,6 +21,14 @@ final class PartitionNames {
 
     /// The number of partitions that can be named.
     static final int MAX_PARTITIONS = 10_000;
+
+    // Kafka's tools would read a user's records in these topics as Kafka's own formats.
+    private static final Set<String> RESERVED =
+            Set.of(
+                    "__consumer_offsets",
+                    "__transaction_state",
+                    "__share_group_state",
+                    "__cluster_metadata");
 
     private static final Pattern TOPIC = Pattern.compile("(?!\\.\\.?$)[-A-Za-z0-9._]{1,249}");
     private static final Pattern PARTITION = Pattern.compile("([^:]+):([1-9]\\d{0,3})");
@@ -39,6 +49,16 @@ final class PartitionNames {
                     ("'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens"
                                     + " and underscores")
                             .formatted(LogText.of(name)));
+        }
+    }
+
+    /// Rejects the name of a new `topic` if Kafka reserves it. A stored topic may have such a name.
+    static void requireUnreserved(String topic) {
+        if (RESERVED.contains(topic)) {
+            throw new RejectedException(
+                    "INVALID_REQUEST",
+                    "Kafka reserves the name '%s' for an internal topic; choose another name"
+                            .formatted(topic));
         }
     }
 

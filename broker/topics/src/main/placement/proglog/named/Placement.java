@@ -70,13 +70,14 @@ record Placement(
                         .map(node -> "%s on %s".formatted(limit.applyAsInt(node), node))
                         .collect(Collectors.joining(", "));
         return Rejection.failedPrecondition(
-                "%s: max-log-copies limits the replicas to %s; %sdelete a topic, add nodes, or raise max-log-copies (up to 999) and restart the nodes"
+                "%s: max-log-copies limits the replicas to %s; %s%s"
                         .formatted(
                                 asked == 1
                                         ? "there is no room for another partition"
                                         : "only %s of %s partitions fit".formatted(placed, asked),
                                 full,
-                                placed > 0 ? "ask for at most %s, ".formatted(placed) : ""));
+                                placed > 0 ? "ask for at most %s, ".formatted(placed) : "",
+                                Advice.forRoom(nodes)));
     }
 
     /// `partition` with one more replica, if it has too few and a node is free. A node that has
@@ -140,6 +141,7 @@ record Placement(
     /// Returns `partition` with the replica on `from` moving to `to`, or to any node if `to` is
     /// empty. A move to a node whose replica is leaving cancels that node's move.
     LogState moved(LogState partition, String from, String to) {
+        Advice.requireOtherNodes(nodes);
         Optional<CopyState> replica = Assignments.on(partition, from);
         if (replica.isEmpty()) {
             return partition;
@@ -193,7 +195,9 @@ record Placement(
 
     private static LogState left(LogState partition, String node) {
         return Assignments.with(
-                partition, node, replica -> replica.setIsLeaving(true).clearAwaitsSync());
+                partition,
+                node,
+                replica -> replica.setIsLeaving(true).clearAwaitsSync().clearOriginalNodes());
     }
 
     private boolean isMember(String node) {

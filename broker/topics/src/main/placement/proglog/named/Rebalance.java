@@ -38,6 +38,7 @@ final class Rebalance {
         List<BalancePlan.Node> nodes = nodes().stream().map(this::node).toList();
         long remaining = nodes.stream().filter(node -> !without.contains(node.name())).count();
         if (!without.isEmpty() && remaining < Assignments.REPLICATION_FACTOR) {
+            Advice.requireOtherNodes(placement.nodes());
             throw Rejection.failedPrecondition(
                     "only %s of the nodes would remain, and a partition has three replicas: add a node first, or shrink the cluster with leave-on-stop"
                             .formatted(remaining));

@@ -5,19 +5,22 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusStats;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.Quorum;
 import proglog.named.v1.QuorumRequest;
 
-/// What Kafka's admin tools ask about disks, the quorum and replicas. Thread-safe.
+/// What Kafka's admin tools ask about disks and the quorum, and do with replicas. Thread-safe.
 public final class ClusterAdmin {
 
     private static final Duration CALL = Duration.ofSeconds(2);
@@ -114,6 +117,62 @@ public final class ClusterAdmin {
                                     .withDeadlineAfter(CALL)
                                     .electPreferredLeader(partition);
                 });
+    }
+
+    /// Adds partitions to a topic that has `from`, as [Topics#create] does, and returns the topic's
+    /// first partition.
+    ///
+    /// @param replicas the names of the nodes of each new partition, the preferred leader first
+    public LogState createOn(
+            List<List<String>> replicas,
+            String topic,
+            int from,
+            Map<String, String> settings,
+            boolean onlyChecks,
+            Deadline leaders) {
+        var changes = new TopicChanges(routes);
+        var asked =
+                new TopicCreation(
+                        topic,
+                        from,
+                        from + replicas.size(),
+                        TopicCreation.newRequestId(),
+                        settings,
+                        false,
+                        replicas.stream().map(ExplicitAssignment::new).toList());
+        if (onlyChecks) {
+            return changes.created(node.editor().current(Deadline.never()), asked, Deadline.never())
+                    .getLogsOrThrow(topic);
+        }
+        List<LogState> created = changes.create(asked, Deadline.never());
+        var _ = changes.awaitLeaders(created, leaders);
+        return node.catalogue().find(topic).orElse(created.getFirst());
+    }
+
+    /// Begins to move the replicas of `partition` to `nodes`, of which the first is to lead.
+    public void reassign(LogState partition, List<String> nodes, Deadline deadline) {
+        var chosen = new ExplicitAssignment(nodes);
+        var _ =
+                node.editor()
+                        .edit(
+                                partition.getName(),
+                                all ->
+                                        Optional.of(
+                                                chosen.reassigned(
+                                                        current(partition, all),
+                                                        node.placement(all))),
+                                deadline);
+    }
+
+    /// Begins to return the replicas of `partition` to where they were before its present move.
+    public void cancelReassignment(LogState partition, Deadline deadline) {
+        reassign(partition, ExplicitAssignment.before(partition).nodes(), deadline);
+    }
+
+    private static LogState current(LogState partition, CatalogueState all) {
+        return Optional.ofNullable(all.getLogsMap().get(partition.getName()))
+                .filter(now -> now.getId() == partition.getId())
+                .orElseThrow(() -> Calls.unknown(partition.getName()));
     }
 
     void handToPreferred(LogState partition) {

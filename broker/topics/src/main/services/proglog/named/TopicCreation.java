@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
@@ -16,15 +17,28 @@ import proglog.named.v1.LogState;
 ///
 /// @param requestId by which a retry is recognised
 /// @param settings of a new topic; further partitions inherit those of the first
+/// @param assignments of the partitions from `from` on; empty if the cluster chooses their nodes
 record TopicCreation(
         String topic,
         int from,
         int to,
         long requestId,
         Map<String, String> settings,
-        boolean isImplicit) {
+        boolean isImplicit,
+        List<ExplicitAssignment> assignments) {
 
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    /// A creation without assignments.
+    TopicCreation(
+            String topic,
+            int from,
+            int to,
+            long requestId,
+            Map<String, String> settings,
+            boolean isImplicit) {
+        this(topic, from, to, requestId, settings, isImplicit, List.of());
+    }
 
     /// An explicit creation that is not a retry.
     TopicCreation(String topic, int from, int to, Map<String, String> settings) {
@@ -61,6 +75,9 @@ record TopicCreation(
         if (!adopts) {
             requireEndAt(there.size());
         }
+        if (there.isEmpty()) {
+            PartitionNames.requireUnreserved(topic);
+        }
         TopicSettings model = from == 0 ? checked : new TopicSettings(there.getFirst());
         CatalogueState.Builder after = all.toBuilder();
         for (LogState partition : there) {
@@ -71,16 +88,33 @@ record TopicCreation(
             if (partition.getIsImplicit() && there.size() < to) {
                 kept.setGrownMillis(System.currentTimeMillis());
             }
-            after.putLogs(partition.getName(), kept.build());
+            after.putLogs(
+                    partition.getName(),
+                    assignment(partition)
+                            .map(nodes ->
+                                    nodes.reassigned(kept.build(), placement.apply(after.build())))
+                            .orElseGet(kept::build));
         }
         long origin =
                 all.getPlacement() == 0 ? RANDOM.nextInt(1, Integer.MAX_VALUE) : all.getOrigin();
         for (int added = 0, asked = to - there.size(); added < asked; added++) {
             LogState partition = model.copyTo(newPartition(there.size() + added, origin)).build();
-            LogState founded = placement.apply(after.build()).founded(partition, added, asked);
+            Placement now = placement.apply(after.build());
+            Optional<ExplicitAssignment> chosen = assignment(partition);
+            LogState founded =
+                    chosen.isPresent()
+                            ? chosen.get().founded(partition, now)
+                            : now.founded(partition, added, asked);
             after.putLogs(partition.getName(), founded);
         }
         return after.build();
+    }
+
+    private Optional<ExplicitAssignment> assignment(LogState partition) {
+        int place = PartitionNames.index(partition.getName()) - from;
+        return assignments.isEmpty() || place < 0
+                ? Optional.empty()
+                : Optional.of(assignments.get(place));
     }
 
     private void requireEndAt(int partitions) {

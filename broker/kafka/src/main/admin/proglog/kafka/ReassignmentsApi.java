@@ -1,0 +1,127 @@
+package proglog.kafka;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignablePartitionResponse;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterReplicaLogDirPartitionResult;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterReplicaLogDirTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import proglog.Deadline;
+import proglog.named.Topics;
+import proglog.named.v1.LogState;
+import proglog.security.Action;
+
+/// Begins and cancels the moves of replicas that a client asks for. Thread-safe.
+record ReassignmentsApi(Topics topics) {
+
+    /// As in Kafka, each partition has a result of its own, and the response waits for no move.
+    AlterPartitionReassignmentsResponseData alter(
+            AlterPartitionReassignmentsRequestData request, Caller caller) {
+        caller.requireAnyPermission();
+        Deadline deadline =
+                Deadline.after(
+                        Duration.ofMillis(
+                                Math.clamp(
+                                        request.timeoutMs(),
+                                        Limits.PATIENCE.toMillis(),
+                                        Limits.IDLE.toMillis())));
+        ApiError stale = KafkaErrors.ofTopic(() -> topics.refresh(deadline));
+        if (stale.isFailure()) {
+            throw stale.exception();
+        }
+        boolean mayResize = request.allowReplicationFactorChange();
+        var response =
+                new AlterPartitionReassignmentsResponseData()
+                        .setAllowReplicationFactorChange(mayResize)
+                        .setErrorMessage(null);
+        for (var topic : request.topics()) {
+            var ofTopic = new ReassignableTopicResponse().setName(topic.name());
+            response.responses().add(ofTopic);
+            for (ReassignablePartition asked : topic.partitions()) {
+                ApiError error =
+                        TopicConfig.attempt(() ->
+                                alter(
+                                        managed(topic.name(), asked.partitionIndex(), caller),
+                                        asked,
+                                        mayResize,
+                                        deadline));
+                ofTopic.partitions()
+                        .add(
+                                new ReassignablePartitionResponse()
+                                        .setPartitionIndex(asked.partitionIndex())
+                                        .setErrorCode(error.error().code())
+                                        .setErrorMessage(error.message()));
+            }
+        }
+        return response;
+    }
+
+    private LogState managed(String topic, int index, Caller caller) {
+        caller.requireOnTopic(topic, Action.MANAGE);
+        return topics.partition(topic, index)
+                .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
+    }
+
+    private void alter(
+            LogState partition, ReassignablePartition asked, boolean mayResize, Deadline deadline) {
+        if (asked.replicas() == null) {
+            topics.admin().cancelReassignment(partition, deadline);
+            return;
+        }
+        List<String> nodes =
+                new BrokerLists(new Brokers(topics.brokers())).nodes(asked.replicas(), partition);
+        long present =
+                partition.getCopiesList().stream().filter(one -> !one.getIsLeaving()).count();
+        if (!mayResize && nodes.size() != present) {
+            throw Errors.INVALID_REPLICATION_FACTOR.exception(
+                    "the replication factor would change from %s to %s"
+                            .formatted(present, nodes.size()));
+        }
+        topics.admin().reassign(partition, nodes, deadline);
+    }
+
+    /// A node has one log directory, so a replica is either there already or cannot go there.
+    /// Kafka's tool names that directory in the assignment that it prints for a rollback.
+    AlterReplicaLogDirsResponseData alterDirectories(
+            AlterReplicaLogDirsRequestData request, Caller caller) {
+        var response = new AlterReplicaLogDirsResponseData();
+        for (var directory : request.dirs()) {
+            for (var topic : directory.topics()) {
+                var ofTopic = new AlterReplicaLogDirTopicResult().setTopicName(topic.name());
+                response.results().add(ofTopic);
+                for (int index : topic.partitions()) {
+                    ApiError error =
+                            KafkaErrors.ofTopic(() ->
+                                    requireIn(
+                                            directory.path(),
+                                            managed(topic.name(), index, caller)));
+                    ofTopic.partitions()
+                            .add(
+                                    new AlterReplicaLogDirPartitionResult()
+                                            .setPartitionIndex(index)
+                                            .setErrorCode(error.error().code()));
+                }
+            }
+        }
+        return response;
+    }
+
+    private void requireIn(String directory, LogState partition) {
+        Path own = topics.admin().directory();
+        if (!own.toString().equals(directory)) {
+            throw Errors.LOG_DIR_NOT_FOUND.exception("this node's only log directory is " + own);
+        }
+        if (partition.getCopiesList().stream()
+                .noneMatch(one -> one.getNode().equals(topics.self()))) {
+            throw Errors.REPLICA_NOT_AVAILABLE.exception(); // which the tool retries
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package proglog.named;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import proglog.consensus.ClusterNode;
+import proglog.grpc.RejectedException;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.Founder;
+import proglog.named.v1.LogState;
+
+/// The nodes that a client has chosen for the replicas of a partition. They are honoured whatever
+/// their zones and their load are. A [RejectedException] has the name of Kafka's error. Immutable.
+///
+/// @param nodes by name, the preferred leader first
+record ExplicitAssignment(List<String> nodes) {
+
+    /// Returns the new `partition` with its founders on the nodes.
+    LogState founded(LogState partition, Placement placement) {
+        requireValid(partition, placement);
+        if (2 * nodes.stream().filter(placement.isUp()).count() <= nodes.size()) {
+            throw invalid(
+                    "a new partition needs a majority of its replicas, and too few of %s are up"
+                            .formatted(String.join(", ", nodes)));
+        }
+        LogState.Builder founded = partition.toBuilder();
+        for (String name : nodes) {
+            ClusterNode node = member(name, placement).orElseThrow();
+            founded.addCopies(CopyState.newBuilder().setNode(name).setPhase(Phase.PHASE_FOUNDER))
+                    .addFounders(
+                            Founder.newBuilder()
+                                    .setName(name)
+                                    .setRaftAddr(node.raftAddress())
+                                    .setRpcAddr(node.rpcAddress()));
+        }
+        return founded.build();
+    }
+
+    /// Returns `partition` with its replicas moving to the nodes, in place of any move that has
+    /// begun. It is idempotent at each stage of the move.
+    LogState reassigned(LogState partition, Placement placement) {
+        requireValid(partition, placement);
+        List<String> original = original(partition).orElseGet(() -> staying(partition));
+        LogState.Builder after = partition.toBuilder().clearCopies();
+        for (String node : nodes) {
+            CopyState joining =
+                    CopyState.newBuilder().setNode(node).setPhase(Phase.PHASE_FENCED).build();
+            after.addCopies(
+                    Assignments.on(partition, node).orElse(joining).toBuilder()
+                            .clearIsLeaving()
+                            .clearAwaitsSync()
+                            .clearOriginalNodes());
+        }
+        for (CopyState replica : partition.getCopiesList()) {
+            if (!nodes.contains(replica.getNode())) {
+                after.addCopies(
+                        replica.toBuilder()
+                                .setIsLeaving(true)
+                                .setAwaitsSync(true)
+                                .clearOriginalNodes()
+                                .addAllOriginalNodes(original));
+            }
+        }
+        return after.build();
+    }
+
+    /// The assignment that `partition` had before its present move. Fails if there is no move that
+    /// could be cancelled.
+    static ExplicitAssignment before(LogState partition) {
+        return original(partition)
+                .filter(original -> !original.equals(staying(partition)))
+                .map(ExplicitAssignment::new)
+                .orElseThrow(() ->
+                        new RejectedException(
+                                "NO_REASSIGNMENT_IN_PROGRESS",
+                                "'%s' has no move that could still be cancelled"
+                                        .formatted(partition.getName())));
+    }
+
+    // Other moves store no original nodes. Those are the voters, until a new replica votes.
+    private static Optional<List<String>> original(LogState partition) {
+        List<CopyState> leaving =
+                partition.getCopiesList().stream().filter(CopyState::getIsLeaving).toList();
+        boolean onlyOriginalsVote =
+                leaving.stream().anyMatch(Assignments::votes)
+                        && voters(partition).size() == staying(partition).size();
+        return leaving.stream()
+                .map(replica -> List.copyOf(replica.getOriginalNodesList()))
+                .filter(stored -> !stored.isEmpty())
+                .findFirst()
+                .or(() -> Optional.of(voters(partition)).filter(_ -> onlyOriginalsVote));
+    }
+
+    private static List<String> voters(LogState partition) {
+        return partition.getCopiesList().stream()
+                .filter(Assignments::votes)
+                .map(CopyState::getNode)
+                .toList();
+    }
+
+    private static List<String> staying(LogState partition) {
+        return Assignments.staying(partition).stream().map(CopyState::getNode).toList();
+    }
+
+    // The cluster would at once top up a partition that has fewer replicas.
+    private void requireValid(LogState partition, Placement placement) {
+        if (Set.copyOf(nodes).size() < nodes.size()) {
+            throw invalid("the assignment names a broker more than once");
+        }
+        int wanted = Math.min(Assignments.REPLICATION_FACTOR, placement.nodes().size());
+        if (nodes.size() < wanted || nodes.size() > Assignments.REPLICATION_FACTOR) {
+            throw invalid(
+                    "the assignment names %s of the brokers, but must name %s: that is the replication factor of every partition in this cluster"
+                            .formatted(nodes.size(), wanted));
+        }
+        nodes.stream()
+                .filter(node -> Assignments.on(partition, node).isEmpty())
+                .forEach(node -> requireToAccept(node, partition, placement));
+    }
+
+    private static void requireToAccept(String node, LogState partition, Placement placement) {
+        if (member(node, placement).isEmpty()) {
+            throw invalid("%s is not a node of the cluster: choose another".formatted(node));
+        }
+        if (placement.isDraining().test(node)) {
+            throw invalid("%s is being emptied: choose another broker".formatted(node));
+        }
+        if (placement.format().applyAsInt(node) < new TopicSettings(partition).format()) {
+            throw Rejection.failedPrecondition(
+                    "%s is too old for the settings of '%s': upgrade it"
+                            .formatted(node, partition.getName()));
+        }
+        if (!placement.hasRoom(node, partition)) {
+            throw Rejection.failedPrecondition(
+                    "%s has no room for '%s', because max-log-copies limits its replicas to %s: %s"
+                            .formatted(
+                                    node,
+                                    partition.getName(),
+                                    placement.limit().applyAsInt(node),
+                                    Advice.forRoom(placement.nodes())));
+        }
+    }
+
+    private static Optional<ClusterNode> member(String name, Placement placement) {
+        return placement.nodes().stream().filter(node -> node.name().equals(name)).findAny();
+    }
+
+    private static RejectedException invalid(String reason) {
+        return new RejectedException("INVALID_REPLICA_ASSIGNMENT", reason);
+    }
+}
