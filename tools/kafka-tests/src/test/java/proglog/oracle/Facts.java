@@ -142,7 +142,10 @@ final class Facts {
                         && path.lastIndexOf('.') == 0
                         && error(fields) == Errors.NONE
                         && !key.startsWith(prefix);
-        if (!isForeign && (!path.endsWith(".configs") || Settings.NAMES.contains(key))) {
+        if (!isForeign
+                && (!path.endsWith(".configs")
+                        || Settings.NAMES.contains(key)
+                        || Settings.BROKER_NAMES.contains(key))) {
             addFields(path + "[" + key + "]", entry);
         }
     }

@@ -41,8 +41,30 @@ final class Settings {
 
     static final List<String> NAMES = ALL.stream().map(Setting::name).distinct().toList();
 
+    /// The defaults of those settings, as a broker names them.
+    static final List<String> BROKER_NAMES =
+            List.of(
+                    "log.cleanup.policy",
+                    "log.retention.ms",
+                    "log.retention.bytes",
+                    "message.max.bytes",
+                    "log.message.timestamp.type",
+                    "min.insync.replicas",
+                    "compression.type",
+                    "compression.gzip.level",
+                    "compression.zstd.level",
+                    "log.segment.bytes",
+                    "log.cleaner.min.compaction.lag.ms",
+                    "log.cleaner.max.compaction.lag.ms",
+                    "log.cleaner.min.cleanable.ratio",
+                    "log.cleaner.delete.retention.ms",
+                    "unclean.leader.election.enable");
+
     private static final Set<String> OTHER_DEFAULTS =
             Set.of(
+                    "log.retention.ms",
+                    "message.max.bytes",
+                    "log.segment.bytes",
                     "retention.ms",
                     "max.message.bytes",
                     "message.timestamp.after.max.ms",

@@ -5,9 +5,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Message;
 
@@ -17,10 +23,14 @@ import org.apache.kafka.common.protocol.Message;
 /// `ann#2` for the second id that the member ann got, and a side translates in both directions.
 final class Side implements AutoCloseable {
 
+    /// The alias of the only broker.
+    static final int BROKER = 1;
+
     private static final Pattern MEMBER_ID = Pattern.compile("([a-z]+)-.+");
     private static final List<String> ID_FIELDS = List.of("topicId", "memberId", "leader");
 
     private final int port;
+    private final int broker;
     private final List<Connection> connections = new ArrayList<>();
     private final Map<Object, Object> aliases = new HashMap<>();
     private final Map<Object, Object> ids = new HashMap<>();
@@ -28,6 +38,8 @@ final class Side implements AutoCloseable {
 
     Side(int port) {
         this.port = port;
+        var metadata = (MetadataResponseData) shared().call(new MetadataRequestData(), 12);
+        this.broker = metadata.brokers().iterator().next().nodeId();
     }
 
     /// The connection for the requests that get their responses at once.
@@ -49,13 +61,35 @@ final class Side implements AutoCloseable {
                             alias, alias); // a response may repeat an id that was made up
                     return ids.getOrDefault(alias, alias);
                 });
+        replaceBroker(own, BROKER, broker);
         connection.send(own, version);
     }
 
     ApiMessage receive(Connection connection) {
         ApiMessage response = connection.receive();
+        replaceBroker(response, broker, BROKER);
         replaceIds(response, (id, part) -> aliases.computeIfAbsent(id, _ -> newAlias(id, part)));
         return response;
+    }
+
+    private static void replaceBroker(Message message, int from, int to) {
+        UnaryOperator<List<Integer>> replaced =
+                all -> all.stream().map(id -> id == from ? to : id).toList();
+        for (Message part : Fields.parts(message).toList()) {
+            switch (part) {
+                case CreatableReplicaAssignment one ->
+                        one.setBrokerIds(replaced.apply(one.brokerIds()));
+                case CreatePartitionsAssignment one ->
+                        one.setBrokerIds(replaced.apply(one.brokerIds()));
+                case ReassignablePartition one when one.replicas() != null ->
+                        one.setReplicas(replaced.apply(one.replicas()));
+                default -> {
+                    if (String.valueOf(from).equals(Fields.of(part).get("resourceName"))) {
+                        Fields.set(part, "resourceName", String.valueOf(to));
+                    }
+                }
+            }
+        }
     }
 
     private Object newAlias(Object id, Message part) {

@@ -54,6 +54,7 @@ final class Story implements AutoCloseable {
             EnumSet.of(
                     ApiKeys.METADATA,
                     ApiKeys.DESCRIBE_CONFIGS,
+                    ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                     ApiKeys.FETCH,
                     ApiKeys.LIST_OFFSETS,
                     ApiKeys.OFFSET_FOR_LEADER_EPOCH,
@@ -84,7 +85,6 @@ final class Story implements AutoCloseable {
         this.kafka = new Side(broker.port());
         this.node = new Side(nodePort);
         this.served = node.shared().versions();
-        var _ = kafka.shared();
     }
 
     /// The story's own name for a topic or a group.

@@ -50,6 +50,8 @@ final class TopicSteps {
         dice.<Runnable>of(
                         this::create,
                         this::create,
+                        new AssignmentSteps(story)::all,
+                        new AssignmentSteps(story)::all,
                         this::grow,
                         this::delete,
                         this::alter,
