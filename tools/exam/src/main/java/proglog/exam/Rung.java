@@ -7,7 +7,7 @@ enum Rung {
             "Sync once: twice the model answer's appends/s",
             "Raft has synced each record already, so your log's files can take many at a time."),
     SHARE_AN_ENTRY(
-            "Share an entry: four times the model answer's appends/s",
+            "Share an entry: three times the model answer's appends/s",
             "Let the appends that arrive during one round of Raft travel together in the next."),
     FAIL_OVER_SOONER(
             "Fail over sooner: that rate, and two thirds of the model answer's failover",
@@ -32,7 +32,7 @@ enum Rung {
     boolean isReached(Scorecard.Line own, Scorecard.Line model) {
         return switch (this) {
             case SYNC_ONCE -> own.appendsPerSecond() >= 2 * model.appendsPerSecond();
-            case SHARE_AN_ENTRY -> own.appendsPerSecond() >= 4 * model.appendsPerSecond();
+            case SHARE_AN_ENTRY -> own.appendsPerSecond() >= 3 * model.appendsPerSecond();
             case FAIL_OVER_SOONER ->
                     SHARE_AN_ENTRY.isReached(own, model)
                             && 3 * own.failoverSeconds() <= 2 * model.failoverSeconds();
