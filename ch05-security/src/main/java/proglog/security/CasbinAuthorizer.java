@@ -83,8 +83,8 @@ public final class CasbinAuthorizer implements Authorizer, AutoCloseable {
         rules.check();
     }
 
-    int cachedAnswers() {
-        return rules.current().cachedAnswers();
+    Rules current() {
+        return rules.current();
     }
 
     /// Stops checking the files. The rules stay in effect.

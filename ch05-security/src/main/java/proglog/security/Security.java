@@ -82,6 +82,11 @@ public final class Security implements AutoCloseable {
         return rules.isNewest();
     }
 
+    /// Digests of the ACL in effect, by the names of its files, for comparing servers.
+    public Map<String, String> digests() {
+        return rules.current().digests();
+    }
+
     /// Stops checking the files.
     @Override
     public void close() {

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.casbin.jcasbin.main.Enforcer;
@@ -67,6 +68,10 @@ final class CasbinEngine {
         } finally {
             GLOBAL_LOCK.unlock();
         }
+    }
+
+    Map<String, String> digests() {
+        return FileDigests.ofAcl(enforcer.getModel());
     }
 
     Stream<AclEntry> entries() {

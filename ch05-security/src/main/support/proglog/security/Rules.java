@@ -1,6 +1,7 @@
 package proglog.security;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.Logger;
@@ -17,17 +18,23 @@ final class Rules {
 
     private final long generation;
     private final CasbinEngine engine;
+    private final Map<String, String> digests;
     private final ConcurrentMap<Question, Boolean> answers = new ConcurrentHashMap<>();
 
     Rules(long generation, CasbinEngine engine) {
         this.generation = generation;
         this.engine = engine;
+        this.digests = engine.digests();
     }
 
     private record Question(Subject subject, String object, Action action) {}
 
     long generation() {
         return generation;
+    }
+
+    Map<String, String> digests() {
+        return digests;
     }
 
     boolean permit(Subject subject, String object, Action action) {

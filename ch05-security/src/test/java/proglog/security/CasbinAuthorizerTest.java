@@ -176,7 +176,7 @@ final class CasbinAuthorizerTest {
             assertThat(permits(authorizer, "stranger-" + i, Action.PRODUCE)).isFalse();
         }
 
-        assertThat(authorizer.cachedAnswers()).isBetween(1, Rules.MAX_ANSWERS);
+        assertThat(authorizer.current().cachedAnswers()).isBetween(1, Rules.MAX_ANSWERS);
         assertThat(permits(authorizer, "root", Action.PRODUCE)).isTrue();
     }
 
