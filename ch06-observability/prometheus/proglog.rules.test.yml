@@ -216,6 +216,72 @@ tests:
                 One more failure makes the log unavailable. Start the node with that replica, or move the replica with
                 `proglog log move`.
 
+  - name: nodes that differ, and partitions at risk
+    interval: 1m
+    input_series:
+      - series: 'proglog_config_differs{job="proglog", instance="a", proglog_node="node-3", proglog_config="users file"}'
+        values: '1x20'
+      - series: 'proglog_config_differs{job="proglog", instance="a", proglog_node="node-3", proglog_config="ACL policy file"}'
+        values: '1x5 0x15'
+      - series: 'proglog_logs_at_risk{job="proglog", instance="a", proglog_log="orders", proglog_reason="node_left"}'
+        values: '1x20'
+      - series: 'proglog_logs_at_risk{job="proglog", instance="a", proglog_log="orders:1", proglog_reason="few_replicas"}'
+        values: '1x20'
+      - series: 'proglog_logs_at_risk{job="proglog", instance="a", proglog_log="kafka:groups", proglog_reason="few_zones"}'
+        values: '1x20'
+      - series: 'proglog_logs_at_risk{job="proglog", instance="a", proglog_log="clicks", proglog_reason="two_zones"}'
+        values: '1x20'
+      - series: 'proglog_logs_at_risk{job="proglog", instance="a", proglog_log="prices", proglog_reason="out_of_sync"}'
+        values: '1x20'
+      - series: 'proglog_logs_at_risk{job="proglog", instance="a", proglog_log="sound", proglog_reason="none"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ProglogNodeDiffers
+      - eval_time: 11m
+        alertname: ProglogNodeDiffers
+        exp_alerts:
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_node: node-3, proglog_config: users file}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglognodediffers
+              summary: 'the users file of node-3 (a) differs from that of the other nodes'
+              description: >-
+                What a client may do or gets depends on the node that it reaches. `proglog servers` shows the difference.
+                Give all nodes the same file or setting.
+      - eval_time: 14m
+        alertname: ProglogPartitionAtRisk
+      - eval_time: 16m
+        alertname: ProglogPartitionAtRisk
+        exp_alerts:
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'orders', proglog_reason: node_left}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
+              summary: 'a finds that orders tolerates too few failures'
+              description: >-
+                A replica is on a node that has left the cluster: move it with `proglog log move`.
+                `proglog log describe orders` has the details.
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'orders:1', proglog_reason: few_replicas}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
+              summary: 'a finds that orders:1 tolerates too few failures'
+              description: >-
+                The partition has fewer replicas than the cluster could hold: start all nodes, or raise max-log-copies.
+                `proglog log describe orders:1` has the details.
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'kafka:groups', proglog_reason: few_zones}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
+              summary: 'a finds that kafka:groups tolerates too few failures'
+              description: >-
+                One zone has a majority of the replicas, although another zone has none: run `proglog rebalance`.
+                `proglog log describe kafka:groups` has the details.
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'clicks', proglog_reason: two_zones}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
+              summary: 'a finds that clicks tolerates too few failures'
+              description: >-
+                One of only two zones has a majority of the replicas: add a node in a third zone, and rebalance.
+                `proglog log describe clicks` has the details.
+
   - name: trouble that only named logs and Kafka's clients have
     interval: 1m
     input_series:

@@ -148,6 +148,17 @@ groups:
             The changed files are invalid, so the old files stay in effect: a revoked permission may still be
             granted. The server log names the file and the line.
 
+      - alert: ProglogNodeDiffers
+        expr: proglog_config_differs{job="proglog"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglognodediffers
+          summary: 'the {{ $labels.proglog_config }} of {{ $labels.proglog_node }} ({{ $labels.instance }}) differs from that of the other nodes'
+          description: >-
+            What a client may do or gets depends on the node that it reaches. `proglog servers` shows the difference.
+            Give all nodes the same file or setting.
+
       - alert: ProglogCertificateExpires
         expr: min by (job, instance, proglog_files) (proglog_certificate_expiry_seconds{job="proglog"}) - time() < 30 * 86400
         for: 60m
@@ -193,6 +204,25 @@ groups:
           description: >-
             One more failure makes the log unavailable. Start the node with that replica, or move the replica with
             `proglog log move`.
+
+      # ProglogCopyMissing covers the replicas that are out of sync.
+      - alert: ProglogPartitionAtRisk
+        expr: proglog_logs_at_risk{job="proglog", proglog_reason!="out_of_sync"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
+          summary: '{{ $labels.instance }} finds that {{ $labels.proglog_log }} tolerates too few failures'
+          description: >-
+            {{ if eq $labels.proglog_reason "node_left" -}}
+            A replica is on a node that has left the cluster: move it with `proglog log move`.
+            {{- else if eq $labels.proglog_reason "few_replicas" -}}
+            The partition has fewer replicas than the cluster could hold: start all nodes, or raise max-log-copies.
+            {{- else if eq $labels.proglog_reason "few_zones" -}}
+            One zone has a majority of the replicas, although another zone has none: run `proglog rebalance`.
+            {{- else -}}
+            One of only two zones has a majority of the replicas: add a node in a third zone, and rebalance.
+            {{- end }} `proglog log describe {{ $labels.proglog_log }}` has the details.
 
       - alert: ProglogHeapNearlyFull
         expr: |

@@ -28,6 +28,8 @@ final class ShippedSeriesTest {
                     "job",
                     "instance",
                     "proglog_files",
+                    "proglog_config",
+                    "proglog_reason",
                     "proglog_log",
                     "proglog_consumer",
                     "proglog_kafka_api",
@@ -37,7 +39,7 @@ final class ShippedSeriesTest {
 
     /// The same of series. `AdminPortContentTest` looks for those of a node.
     private static final String OTHER_SERIES =
-            "up|proglog_(files|certificate|logs|consumer|kafka|raft)_.*";
+            "up|proglog_(files|config|certificate|logs|consumer|kafka|raft)_.*";
 
     @TempDir private static Path folder;
     private static ObservedTraffic traffic;

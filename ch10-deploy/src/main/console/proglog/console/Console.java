@@ -126,6 +126,7 @@ public final class Console implements AutoCloseable {
         data.put("logs", _ -> PartitionRoutes.none());
         data.put("topics", _ -> TopicRoutes.none());
         data.put("groups", _ -> GroupRoutes.none());
+        data.put("notes", _ -> NodeNotesRoute.of(List.of()));
         new ConsoleRoutes(view, PageFiles.load(consoles), data, new AppendRoute(records)::append)
                 .addTo(admin, new RequestGuard(consoles));
     }
@@ -136,6 +137,7 @@ public final class Console implements AutoCloseable {
         new PartitionRoutes(logs, rules, permits).addTo(admin, guard);
         new TopicRoutes(logs, rules, permits).addTo(admin, guard);
         new GroupRoutes(logs, rules).addTo(admin, guard);
+        admin.route("/console/notes", guard.before(_ -> NodeNotesRoute.of(logs.nodeNotes())));
     }
 
     /// Stops polling and ends all event streams. Closing again does nothing.

@@ -18,15 +18,15 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
 
     private static final int LISTED = 5;
     private static final Comparator<Lacking> WORST_FIRST =
-            Comparator.comparing(Lacking::hasLeader).thenComparingLong(Lacking::inSync);
+            Comparator.comparing(Lacking::hasLeader).thenComparingInt(Lacking::inSync);
 
     /// @param missing the replicas that are not in sync
     record Lacking(
             String topic,
             int partition,
             boolean hasLeader,
-            long inSync,
-            long wanted,
+            int inSync,
+            int wanted,
             List<ReplicaView> missing) {}
 
     /// The numbers of a node's replicas, and of those among them that lead.
@@ -57,10 +57,9 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
                 lacking.stream().sorted(WORST_FIRST).limit(LISTED).toList(), lacking.size(), nodes);
     }
 
-    /// Whether fewer replicas are in sync than `log` should have. During a move, the replica that
-    /// leaves stands in for the one that joins.
+    /// Whether fewer replicas are in sync than `log` should have.
     static boolean isUnderReplicated(LogInfo log) {
-        return inSync(log) < wanted(log);
+        return log.getMissing() > 0;
     }
 
     private static Lacking lacking(String topic, int partition, LogInfo log) {
@@ -69,18 +68,9 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
                         .filter(replica -> !isInSync(replica))
                         .map(ReplicaView::of)
                         .toList();
-        return new Lacking(
-                topic, partition, !log.getLeader().isEmpty(), inSync(log), wanted(log), missing);
-    }
-
-    private static long inSync(LogInfo log) {
-        return log.getCopiesList().stream().filter(ReplicaCensus::isInSync).count();
-    }
-
-    private static long wanted(LogInfo log) {
-        return log.getCopiesList().stream()
-                .filter(replica -> replica.getRole() != CopyInfo.Role.ROLE_LEAVING)
-                .count();
+        int inSync = log.getCopiesCount() - missing.size();
+        boolean hasLeader = !log.getLeader().isEmpty();
+        return new Lacking(topic, partition, hasLeader, inSync, inSync + log.getMissing(), missing);
     }
 
     private static boolean isInSync(CopyInfo replica) {

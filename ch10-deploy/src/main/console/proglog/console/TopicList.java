@@ -1,12 +1,16 @@
 package proglog.console;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.logs.v1.ListLogsResponse;
@@ -18,11 +22,11 @@ import proglog.named.Topics;
 ///
 /// @param isStale whether no majority of the nodes has confirmed the list
 /// @param partitions of each topic, in order
-/// @param groupsLackReplica whether the log of the consumer groups is under-replicated
+/// @param internal the partition of the consumer groups, if there is one
 record TopicList(
-        boolean isStale, SortedMap<String, List<LogInfo>> partitions, boolean groupsLackReplica) {
+        boolean isStale, SortedMap<String, List<LogInfo>> partitions, List<LogInfo> internal) {
 
-    static final TopicList EMPTY = new TopicList(false, Collections.emptySortedMap(), false);
+    static final TopicList EMPTY = new TopicList(false, Collections.emptySortedMap(), List.of());
 
     /// Stands for an offset or a count that is not known.
     static final long UNKNOWN = -1;
@@ -34,6 +38,7 @@ record TopicList(
     /// @param bytes of one replica of each partition
     /// @param leaderless the number of partitions without a leader
     /// @param underReplicated the number of partitions with too few replicas in sync
+    /// @param atRisk the number of partitions that tolerate too few failures, for any reason
     record Summary(
             String name,
             int partitions,
@@ -42,7 +47,11 @@ record TopicList(
             long bytes,
             boolean isCompacted,
             long leaderless,
-            long underReplicated) {}
+            long underReplicated,
+            long atRisk) {}
+
+    /// A reason why `partitions` tolerate too few failures, with what to do.
+    record Risk(String text, List<String> partitions) {}
 
     /// @param leader empty while there is none
     record Partition(
@@ -61,13 +70,40 @@ record TopicList(
                                         TreeMap::new,
                                         Collectors.toList()));
         topics.keySet().removeIf(name -> !viewer.mayRead(name));
-        boolean groupsLackReplica =
+        List<LogInfo> internal =
                 topics.entrySet().stream()
                         .filter(log -> !Topics.isName(log.getKey()))
-                        .anyMatch(
-                                log -> ReplicaCensus.isUnderReplicated(log.getValue().getFirst()));
+                        .flatMap(log -> log.getValue().stream())
+                        .toList();
         topics.keySet().removeIf(name -> !Topics.isName(name));
-        return new TopicList(all.getIsStale(), topics, groupsLackReplica);
+        return new TopicList(all.getIsStale(), topics, internal);
+    }
+
+    boolean groupsLackReplica() {
+        return internal.stream().anyMatch(ReplicaCensus::isUnderReplicated);
+    }
+
+    /// The risks of all partitions, the internal one included.
+    List<Risk> risks() {
+        return risks(
+                Stream.concat(
+                        partitions.values().stream().flatMap(List::stream), internal.stream()));
+    }
+
+    List<Risk> risks(String topic) {
+        return risks(logs(topic).stream());
+    }
+
+    private static List<Risk> risks(Stream<LogInfo> logs) {
+        Map<String, Risk> byText = new LinkedHashMap<>();
+        for (LogInfo log : logs.toList()) {
+            for (String text : log.getRisksList()) {
+                byText.computeIfAbsent(text, _ -> new Risk(text, new ArrayList<>()))
+                        .partitions()
+                        .add(log.getName());
+            }
+        }
+        return List.copyOf(byText.values());
     }
 
     boolean has(String topic) {
@@ -87,7 +123,8 @@ record TopicList(
                 logs.stream().mapToLong(LogInfo::getBytes).sum(),
                 logs.getFirst().getSettingsOrDefault("cleanup.policy", "").contains("compact"),
                 logs.stream().filter(log -> log.getLeader().isEmpty()).count(),
-                logs.stream().filter(ReplicaCensus::isUnderReplicated).count());
+                logs.stream().filter(ReplicaCensus::isUnderReplicated).count(),
+                logs.stream().filter(log -> log.getRisksCount() > 0).count());
     }
 
     List<Partition> details(String topic) {

@@ -41,12 +41,14 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             List<TopicList.Summary> topics,
             ReplicaCensus replicas,
             boolean groupsLackReplica,
+            List<TopicList.Risk> risks,
             boolean areSupported) {}
 
     private record Described(
             boolean isStale,
             TopicList.Summary topic,
             List<TopicList.Partition> partitions,
+            List<TopicList.Risk> risks,
             List<SettingView> settings) {}
 
     /// @param timestamp as Kafka's consumers see it, in milliseconds since 1970
@@ -76,6 +78,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                         topics.partitions().keySet().stream().map(topics::summary).toList(),
                         ReplicaCensus.of(topics.partitions()),
                         topics.groupsLackReplica(),
+                        topics.risks(),
                         areSupported));
     }
 
@@ -119,6 +122,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                                 topics.isStale(),
                                 topics.summary(name),
                                 topics.details(name),
+                                topics.risks(name),
                                 settings))
                 : Response.error(404, MISSING);
     }

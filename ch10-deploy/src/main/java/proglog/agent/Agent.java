@@ -99,6 +99,8 @@ public final class Agent implements AutoCloseable {
         Broker broker =
                 new Broker(logs, node.log(), node.network(), clients.rules(), telemetry, parts);
         List<BindableService> services = broker.start(config, health);
+        logs.expectOnAllNodes(clients::digests);
+        logs.expectOnAllNodes(ClientCaFile.watch(config.server().authority(), parts));
         admin.addNote("logs", logs::readinessNote);
         parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
         broker.serveHttp(admin, console);

@@ -1,7 +1,7 @@
 // The first page: the cluster's health and rates, its busiest topics, lagging groups and missing replicas.
 // The nodes come with the console's events. The topics and groups are requested while the page is visible.
 import { $, cluster, isAlmostFull, make, size, text, whole } from './page.js';
-import { amount, badge, box, counted, element, link, poll, sum, terms, update, url } from './view.js';
+import { amount, badge, box, counted, element, link, poll, riskText, sum, terms, update, url, warnings } from './view.js';
 import { grid, numbers } from './table.js';
 import { NO_TOPICS, TOPIC_COLUMNS, measure } from './topics.js';
 import { GROUP_COLUMNS } from './groups.js';
@@ -9,9 +9,11 @@ import { GROUP_COLUMNS } from './groups.js';
 /** @typedef {import('./topics.js').Topic} Topic */
 /** @typedef {{name: string, isReached: boolean, hasVote: boolean, status?: any}} ClusterNode */
 /** @typedef {import('./view.js').Result} Result */
+/** @typedef {{node: string, differences: string[], isDraining: boolean}} Note */
 /** @typedef {['good' | 'warn' | 'bad', string]} Finding */
 
 const ROWS = 5; // of topics, and of groups
+const WARNINGS = 10;
 const MIN_GROUPS_PAUSE = 5000; // milliseconds
 const MAX_GROUPS_PAUSE = 30000;
 const CATCH_UP = 10000; // milliseconds after which a replica that lacks a record is out of sync
@@ -22,11 +24,11 @@ const works = (node) => node.isReached && node.status.role !== 'failed';
 /** @type {(count: number, noun: string, singular: string, plural: string) => string} */
 const clause = (count, noun, singular, plural) => `${counted(count, noun)} ${count === 1 ? singular : plural}`;
 
-/** Names a single node, and counts several. @type {(nodes: ClusterNode[], singular: string, plural: string) => string} */
+/** Names a single node, and counts several. @type {(nodes: {name: string}[], singular: string, plural: string) => string} */
 const ofNodes = (nodes, singular, plural) => (nodes.length === 1 ? `${nodes[0].name} ${singular}` : `${nodes.length} nodes ${plural}`);
 
-/** What is wrong with the cluster, the worst first. @type {(topics: Result, groups: Result, behind: ClusterNode[]) => Finding[]} */
-function findings(topics, groups, behind) {
+/** What is wrong with the cluster, the worst first. @type {(topics: Result, groups: Result, behind: ClusterNode[], notes: Note[]) => Finding[]} */
+function findings(topics, groups, behind, notes) {
   if (cluster.isLost) return [['bad', 'No connection to the cluster']];
   const voters = cluster.nodes.filter((node) => node.hasVote);
   const hasMajority = 2 * voters.filter(works).length > voters.length;
@@ -34,12 +36,16 @@ function findings(topics, groups, behind) {
   const full = cluster.nodes.filter((node) => works(node) && isAlmostFull(node.status.disk));
   const leaderless = sum(topics.data?.topics ?? [], 'leaderless');
   const lacking = sum(topics.data?.topics ?? [], 'underReplicated');
+  const atRisk = new Set(topics.data?.risks?.flatMap((one) => one.partitions)).size - lacking - Number(topics.data?.groupsLackReplica ?? false);
+  const differing = notes.filter((one) => one.differences.length).map((one) => ({ name: one.node }));
   return [
     !hasMajority && ['bad', 'No majority of the nodes'],
     leaderless && ['bad', `${clause(leaderless, 'partition', 'has', 'have')} no leader`],
     down.length && ['warn', ofNodes(down, 'is down', 'are down')],
     hasMajority && !cluster.leader && ['warn', 'The default log has no leader'],
     lacking && ['warn', `${clause(lacking, 'partition', 'lacks', 'lack')} a replica`],
+    atRisk > 0 && ['warn', `${clause(atRisk, 'partition', 'is', 'are')} at risk`],
+    differing.length && ['warn', ofNodes(differing, 'differs from the other nodes', 'differ from the others')],
     full.length && ['warn', ofNodes(full, 'has little free disk space', 'have little free disk space')],
     behind.length && ['warn', ofNodes(behind, 'lags in the default log', 'lag in the default log')],
     topics.data?.groupsLackReplica && !down.length && ['warn', "The groups' offsets lack a replica"],
@@ -73,7 +79,7 @@ const LACKING_COLUMNS = [
 
 /** @type {import('./table.js').Column[]} */
 const NODE_COLUMNS = [
-  { name: 'node', cell: (one) => box('', one.name, ' ', works(one) ? badge('up', 'good') : badge(one.isReached ? 'failed' : 'down', 'bad')) },
+  { name: 'node', cell: (one) => box('', one.name, ' ', works(one) ? badge('up', 'good') : badge(one.isReached ? 'failed' : 'down', 'bad'), ...one.marks) },
   numbers('replicas', 'replicas'),
   numbers('leaders', 'leaders'),
   numbers('free disk', 'free', (one) => (one.isReached && one.status.disk.total ? size(one.status.disk.free) : '–')),
@@ -108,7 +114,9 @@ export function overview({ root, signal }) {
   const totals = element('dl', { id: 'totals', className: 'figures' });
   const panels = box('panels');
   const health = box('', make('h2', '', 'Health'), headline, others, totals);
-  root.append(element('section', { className: 'summary card', ariaLabel: 'Health and rates' }, health, borrowPace(signal)), panels);
+  root.append(element('section', { className: 'summary card', ariaLabel: 'Health and rates' }, health, borrowPace(signal)));
+  const warn = warnings(root);
+  root.append(panels);
   const fillTopics = panel(panels, 'busiest', 'Busiest topics', link(url(['topics']), 'All topics'), TOPIC_COLUMNS);
   const fillGroups = panel(panels, 'lagging', 'Lagging groups', link(url(['groups']), 'All groups'), GROUP_COLUMNS.filter(({ name }) => name !== 'topics' && name !== 'partitions'));
   const fillLacking = panel(panels, 'lacking', 'Partitions that lack a replica', make('a'), LACKING_COLUMNS);
@@ -120,6 +128,8 @@ export function overview({ root, signal }) {
   let groups = {};
   /** The lag of the groups comes from the end offsets of the topics. @type {() => Result} */
   const knownGroups = () => (topics.failure ? topics : groups);
+  /** @type {Note[]} */
+  let notes = [];
   let busiest = [];
   let defaultRate = -1;
   const ends = []; // of the default log: the first is the newest that every node should have reached
@@ -161,7 +171,19 @@ export function overview({ root, signal }) {
     const more = lackingCount > lacking.length ? `and ${whole.format(lackingCount - lacking.length)} more` : '';
     fillLacking(lacking, !nodes ? failure : lackingCount ? more : 'No partition lacks a replica.');
     const share = (name) => (nodes ? (nodes[name] ?? { replicas: 0, leaders: 0 }) : { replicas: -1, leaders: -1 });
-    fillNodes(cluster.isLost ? [] : cluster.nodes.map((node) => ({ ...node, ...share(node.name) })));
+    fillNodes(cluster.isLost ? [] : cluster.nodes.map((node) => ({ ...node, ...share(node.name), marks: marks(node.name) })));
+  }
+
+  /** @type {(name: string) => (HTMLElement | string)[]} */
+  function marks(name) {
+    const note = notes.find((one) => one.node === name);
+    return [note?.differences.length && badge('differs', 'warn'), note?.isDraining && badge('draining')].filter(Boolean).flatMap((mark) => [' ', mark]);
+  }
+
+  /** @returns {void} */
+  function drawWarnings() {
+    const all = [...notes.flatMap((one) => one.differences).map((words) => `${words}.`), ...(topics.data?.risks ?? []).map(riskText)];
+    warn(cluster.isLost ? [] : all.length > WARNINGS ? [...all.slice(0, WARNINGS), `and ${whole.format(all.length - WARNINGS)} more`] : all);
   }
 
   /** @returns {void} */
@@ -176,7 +198,8 @@ export function overview({ root, signal }) {
   function draw() {
     if (!cluster) return;
     const behind = lagging();
-    drawHealth(findings(topics, groups, behind));
+    drawHealth(findings(topics, groups, behind, notes));
+    drawWarnings();
     drawTopics(behind);
     drawGroups();
   }
@@ -196,8 +219,15 @@ export function overview({ root, signal }) {
     draw();
   }
 
+  /** @param {Result} result */
+  function showNotes(result) {
+    notes = result.data?.nodes ?? []; // a node of an earlier version has none
+    draw();
+  }
+
   document.addEventListener('cluster', draw, { signal });
   poll(signal, '/console/topics', showTopics);
+  poll(signal, '/console/notes', showNotes);
   // The coordinator sends every committed offset, so many groups are requested less often.
   poll(signal, '/console/groups', showGroups, (took) => Math.max(MIN_GROUPS_PAUSE, groups.failure ? 0 : Math.min(MAX_GROUPS_PAUSE, 20 * took)));
   draw();

@@ -1,14 +1,14 @@
 // The list of topics, and one topic with its tabs.
 import { make, size, whole } from './page.js';
-import { amount, badge, box, element, figures, heading, link, sum, url, watch } from './view.js';
+import { amount, badge, box, element, figures, heading, link, riskText, sum, url, warnings, watch } from './view.js';
 import { numbers, table } from './table.js';
 import { recordsTab, topicPath } from './browse.js';
 import { consumersTab } from './groups.js';
 import { produceTab } from './produce.js';
 
 /** @typedef {import('./view.js').View} View */
-/** @typedef {{name: string, partitions: number, records: number, appended: number, bytes: number, isCompacted: boolean, leaderless: number, underReplicated: number}} Topic */
-/** @typedef {{topic: Topic, partitions: object[], settings: object[]}} Details */
+/** @typedef {{name: string, partitions: number, records: number, appended: number, bytes: number, isCompacted: boolean, leaderless: number, underReplicated: number, atRisk?: number}} Topic */
+/** @typedef {{topic: Topic, partitions: object[], risks?: object[], settings: object[]}} Details */
 /** @typedef {(view: View, topic: Topic) => ((details: Details) => void) | void} Tab may return what refreshes it */
 
 const RATE_WINDOW = 10000; // milliseconds
@@ -34,9 +34,10 @@ const perSecond = (rate) => (rate > 0 && rate < 10 ? rate.toFixed(1) : amount(ra
 const records = (count, isCompacted) => (isCompacted && count > 0 ? '≤ ' : '') + amount(count);
 
 /** @type {(topic: Topic) => HTMLElement} */
-function health({ leaderless, underReplicated }) {
+function health({ leaderless, underReplicated, atRisk }) {
   if (leaderless) return badge(`${leaderless} without a leader`, 'bad');
-  return underReplicated ? badge(`${underReplicated} under-replicated`, 'warn') : badge('in sync', 'good');
+  if (underReplicated) return badge(`${underReplicated} under-replicated`, 'warn');
+  return atRisk ? badge(`${atRisk} at risk`, 'warn') : badge('in sync', 'good');
 }
 
 export const NO_TOPICS = 'There are no topics that you may read. Create one with "proglog topic create orders" or with a Kafka client.';
@@ -84,6 +85,7 @@ export function topicView(view, name, tab) {
     draw(last);
   });
   const summary = figures(view.root);
+  const warn = warnings(view.root);
   if (last?.details.topic.name === name && performance.now() - last.at < 3000) draw(last);
 
   /** @param {{details: Details, rate: number}} known */
@@ -97,6 +99,7 @@ export function topicView(view, name, tab) {
       'cleanup policy': details.settings.find((one) => one.name === 'cleanup.policy')?.value ?? 'delete',
       replicas: health(topic),
     });
+    warn((details.risks ?? []).map(riskText));
     if (!refresh) {
       const links = Object.keys(TABS).map((one) => element('a', { href: url(['topics', name, one]), ariaCurrent: one === tab ? 'page' : null }, one));
       view.root.append(element('nav', { className: 'tabs', ariaLabel: 'Views of this topic' }, ...links));

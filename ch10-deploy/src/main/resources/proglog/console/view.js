@@ -106,6 +106,16 @@ export function figures(root) {
   return (all) => update(list, terms(all));
 }
 
+/** A sentence about a risk, after the first of the partitions that it concerns. @type {(risk: {text: string, partitions: string[]}) => string} */
+export const riskText = ({ text: words, partitions }) =>
+  `${partitions.slice(0, 3).join(', ')}${partitions.length > 3 ? ` and ${whole.format(partitions.length - 3)} more` : ''}: ${words}.`;
+
+/** Adds a list of warnings to `root`, hidden while it is empty, and returns what fills it. @type {(root: HTMLElement) => (all: string[]) => void} */
+export function warnings(root) {
+  const list = root.appendChild(element('ul', { id: 'warnings', className: 'notice', ariaLabel: 'Warnings' }));
+  return (all) => update(list, all.map((words) => make('li', '', words)));
+}
+
 /** @type {(path: string, signal: AbortSignal) => Promise<any>} */
 export const get = async (path, signal) => (await ask(path, { signal })).json();
 

@@ -64,6 +64,8 @@ final class Broker {
         BindableService topics =
                 parts.add(logs, NamedLogs::close)
                         .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
+        Map<String, String> common = CommonSettings.of(config);
+        logs.expectOnAllNodes(() -> common);
         health.addReady("logs", logs::starting);
         return List.of(
                 new LogService(log.forClients(metered), log::nodes),
@@ -99,6 +101,9 @@ final class Broker {
         KafkaPort port =
                 KafkaPort.start(config, logs.topics(), clients, telemetry.meter(), clusterId);
         FileMetrics.showUsers(parts, telemetry.meter(), parts.add(port, KafkaPort::close));
+        if (!config.isPlaintext()) {
+            logs.expectOnAllNodes(() -> CommonSettings.usersFile(port));
+        }
     }
 
     /// Opens Kafka's port for everyone.

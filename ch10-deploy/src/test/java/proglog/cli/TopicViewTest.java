@@ -68,9 +68,9 @@ final class TopicViewTest {
                         {"topic": "orders", "stale": true, "configs": {"retention.ms": "1"},
                          "partitions": [
                           {"partition": 0, "leader": "a", "replicas": ["a", "b", "c"],
-                           "inSync": ["a", "b"], "first": 2, "next": 5, "bytes": 2048},
+                           "inSync": ["a", "b"], "first": 2, "next": 5, "bytes": 2048, "risks": []},
                           {"partition": 1, "leader": null, "replicas": ["d"],
-                           "inSync": [], "first": null, "next": null, "bytes": null}]}
+                           "inSync": [], "first": null, "next": null, "bytes": null, "risks": []}]}
                         """);
     }
 
@@ -88,6 +88,21 @@ final class TopicViewTest {
                         "state|healthy",
                         "keeps|all records",
                         "config|retention.ms=1");
+    }
+
+    @Test
+    void explainsEachRiskOnce() {
+        LogInfo.Builder crowded = LOGS.getFirst().toBuilder().addRisks("too few zones");
+        LogInfo first = crowded.setName("o").build();
+        LogInfo second = crowded.setName("o:1").setMissing(1).addRisks("b is down").build();
+        TopicView view = new TopicView("o", List.of(first, second), _ -> true);
+
+        assertThat(rows(view.facts()))
+                .containsSequence(
+                        "state|1 under-replicated, 1 at risk",
+                        "at risk|o, o:1: too few zones",
+                        "at risk|o:1: b is down");
+        assertThat(view.json(false)).contains("\"risks\":[\"too few zones\"]");
     }
 
     @Test

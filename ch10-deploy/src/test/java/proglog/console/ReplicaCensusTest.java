@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.console.ReplicaCensus.Lacking;
 import proglog.console.ReplicaCensus.Share;
@@ -31,7 +32,12 @@ final class ReplicaCensusTest {
     }
 
     private static LogInfo log(String leader, CopyInfo... replicas) {
-        return LogInfo.newBuilder().setLeader(leader).addAllCopies(List.of(replicas)).build();
+        long down = Stream.of(replicas).filter(one -> one.getProblem().equals(DOWN)).count();
+        return LogInfo.newBuilder()
+                .setLeader(leader)
+                .addAllCopies(List.of(replicas))
+                .setMissing((int) down)
+                .build();
     }
 
     private static ReplicaCensus census(LogInfo... orders) {
@@ -61,17 +67,18 @@ final class ReplicaCensusTest {
     }
 
     @Test
-    void aMoveLacksAReplicaOnlyIfTheOneThatLeavesIsDown() {
+    void aMoveLacksAReplicaOnlyIfAVoterIsDown() {
         CopyInfo joining = replica("d", Role.ROLE_JOINING, "");
 
         ReplicaCensus census =
                 census(
                         log("a", up("a"), up("b"), replica("c", Role.ROLE_LEAVING, ""), joining),
                         log("a", up("a"), up("b"), replica("c", Role.ROLE_LEAVING, DOWN), joining),
-                        log("a", up("a"), up("b"), replica("c", Role.ROLE_LEAVING, DOWN), up("d")),
-                        log("a", up("a"), up("b"), joining));
+                        log("a", up("a"), up("b"), replica("c", Role.ROLE_LEAVING, DOWN), up("d")));
 
-        assertThat(census.lacking()).extracting(Lacking::partition).containsExactly(1, 3);
+        assertThat(census.lacking())
+                .map(one -> "%s: %s of %s".formatted(one.partition(), one.inSync(), one.wanted()))
+                .containsExactly("1: 2 of 3", "2: 3 of 4");
     }
 
     @Test

@@ -47,7 +47,7 @@ final class TopicListTest {
                             Map.of(
                                     "t", List.of(FIRST, EMPTY, LEADERLESS),
                                     "u", List.of(FIRST, SILENT))),
-                    false);
+                    List.of());
     private final GroupInfo.Builder group = GroupInfo.newBuilder().setName("g").setState("Stable");
 
     private static GroupInfo.Partition.Builder partition(String topic, int number) {
@@ -57,14 +57,28 @@ final class TopicListTest {
     @Test
     void sumsATopicOnlyIfEveryPartitionIsKnown() {
         assertThat(topics.summary("t"))
-                .isEqualTo(new TopicList.Summary("t", 3, 13, 15, 107, true, 1, 0));
+                .isEqualTo(new TopicList.Summary("t", 3, 13, 15, 107, true, 1, 0, 0));
         assertThat(topics.summary("u"))
-                .isEqualTo(new TopicList.Summary("u", 2, -1, -1, 100, true, 1, 0));
+                .isEqualTo(new TopicList.Summary("u", 2, -1, -1, 100, true, 1, 0, 0));
         assertThat(topics.details("u"))
                 .containsExactly(
                         new TopicList.Partition(
                                 "a", List.of(new ReplicaView("a", "", 0)), 2, 10, 100),
                         new TopicList.Partition("", List.of(), -1, -1, 0));
+    }
+
+    @Test
+    void listsEachRiskOnceWithItsPartitionsAndThatOfTheGroups() {
+        LogInfo.Builder risky = FIRST.toBuilder().addRisks("too few zones");
+        TopicList list =
+                new TopicList(
+                        false,
+                        new TreeMap<>(Map.of("t", List.of(risky.setName("t").build(), EMPTY))),
+                        List.of(risky.setName("kafka:groups").build()));
+
+        assertThat(list.summary("t").atRisk()).isOne();
+        assertThat(list.risks())
+                .containsExactly(new TopicList.Risk("too few zones", List.of("t", "kafka:groups")));
     }
 
     @Test

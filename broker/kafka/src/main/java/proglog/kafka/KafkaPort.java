@@ -214,6 +214,11 @@ public final class KafkaPort implements AutoCloseable {
         return logins.map(all -> all.users().isNewest()).orElse(true);
     }
 
+    /// The [UsersFile#checksum] of the users file in effect; empty without one.
+    public Optional<Long> usersChecksum() {
+        return logins.flatMap(all -> all.users().current()).map(UsersFile::checksum);
+    }
+
     /// The address, with the actual port if 0 was requested.
     public InetSocketAddress address() {
         return address;

@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,8 @@ record Descriptions(Map<String, NodeStatuses.Response> responses) {
                                         .setBytes(partition.getRetainBytes())
                                         .setAgeMillis(partition.getRetainMillis()));
         ReplicaSet replicas = new ReplicaSet(partition, this::report);
-
+        info.setMissing(replicas.missing())
+                .addAllRisks(new Risks(replicas, responses.keySet(), zones()).all().values());
         Recovery recovery = History.of(partition).last();
         if (partition.getGeneration() > 0
                 && recovery.getGeneration() == partition.getGeneration()) {
@@ -79,6 +81,18 @@ record Descriptions(Map<String, NodeStatuses.Response> responses) {
         return info.build();
     }
 
+    // The other nodes remember the zone of a node that is down.
+    private Map<String, String> zones() {
+        Map<String, String> zones = new HashMap<>();
+        responses.forEach((node, response) ->
+                response.report()
+                        .ifPresent(report -> {
+                            zones.put(node, report.getZone());
+                            report.getKnownZonesMap().forEach(zones::putIfAbsent);
+                        }));
+        return zones;
+    }
+
     private static CopyInfo.Role role(CopyState replica) {
         if (replica.getIsLeaving()) {
             return CopyInfo.Role.ROLE_LEAVING;
@@ -91,6 +105,9 @@ record Descriptions(Map<String, NodeStatuses.Response> responses) {
         CopyReport report = replicas.report(node);
         if (replicas.reports().apply(node).isEmpty()) {
             return "the node is down";
+        }
+        if (replicas.reports().apply(node).filter(NodeReport::getIsStopping).isPresent()) {
+            return "the node is stopping";
         }
         if (!report.getIsOpen() || !report.getProblem().isEmpty()) {
             return outage(replica, report);

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +45,7 @@ final class NodeStatuses {
     private final Map<String, Integer> formats = new ConcurrentHashMap<>(); // of all
     private final Map<String, String> zones = new ConcurrentHashMap<>(); // of all
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final CommonConfig commonConfig = new CommonConfig();
     private volatile List<ClusterNode> nodes = List.of(); // written by any thread
 
     /// @param askedNanos the report is no older
@@ -192,6 +194,12 @@ final class NodeStatuses {
         return new ReplicaSet(partition, this::of);
     }
 
+    /// Why `partition` tolerates too few failures, by the last reports.
+    Risks risks(LogState partition) {
+        return new Risks(
+                replicas(partition), nodes.stream().map(ClusterNode::name).toList(), zones());
+    }
+
     /// The reports that are recent, this node's too. After a pause of this process there are none.
     List<NodeReport> fresh() {
         long oldest = System.nanoTime() - patience.plusSeconds(1).toNanos();
@@ -276,7 +284,19 @@ final class NodeStatuses {
     /// How the files and cluster-wide settings of `node` differ from those of the other nodes, in
     /// whole sentences. Empty if the node agrees with them, or does not report its own.
     List<String> differences(String node) {
-        return List.of();
+        return List.copyOf(differences().of(node).values());
+    }
+
+    /// The comparison of the nodes that are up, by their last reports.
+    Differences differences() {
+        NavigableMap<String, NodeReport> reports = new TreeMap<>();
+        nodes.forEach(node -> of(node.name()).ifPresent(its -> reports.put(node.name(), its)));
+        return new Differences(reports);
+    }
+
+    /// What this node reports for that comparison.
+    CommonConfig commonConfig() {
+        return commonConfig;
     }
 
     /// Where clients reached the Kafka port of `node` when it was last up; empty if nowhere.

@@ -61,9 +61,10 @@ record ReplicaSet(LogState partition, Function<String, Optional<NodeReport>> rep
     }
 
     /// How many more replicas should be in sync. During a move, the replica that leaves stands in
-    /// for the one that joins.
+    /// for the one that joins. Once both vote, a majority is three of four, and all four count.
     int missing() {
-        return Math.max(0, Assignments.staying(partition).size() - inSync().size());
+        int wanted = Math.max(Assignments.staying(partition).size(), (int) voters().count());
+        return wanted - inSync().size();
     }
 
     /// Whether the replica on `node` is in sync, and fewer than three others are.

@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import proglog.BackgroundThread;
 import proglog.CommitLog;
 import proglog.Deadline;
@@ -33,6 +34,7 @@ import proglog.logs.v1.ListGroupsRequest;
 import proglog.logs.v1.ListGroupsResponse;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.NodeNote;
 import proglog.named.Replica.Values;
 import proglog.named.v1.LogState;
 import proglog.observability.Telemetry;
@@ -104,6 +106,7 @@ public final class NamedLogs implements AutoCloseable {
                         nodes,
                         config.electionTimeout().multipliedBy(2),
                         isDetailed -> routes().reconciler().report(isDetailed));
+        reports.commonConfig().dateBy(config.directory());
         DiskSpace disk = DiskSpace.of(config.directory());
         admission.heed(disk);
         ReplicaContext node =
@@ -163,6 +166,18 @@ public final class NamedLogs implements AutoCloseable {
 
     private Routes routes() {
         return routes.orElseThrow(() -> new LogUnavailableException("the node is starting"));
+    }
+
+    /// Adds `values` to what must be equal on all nodes: settings by their keys, and digests of
+    /// files under names that end with ` file`, empty for a missing file. `values` is called for
+    /// each report of this node, and must not block.
+    public void expectOnAllNodes(Supplier<Map<String, String>> values) {
+        routes().node().reports().commonConfig().add(values);
+    }
+
+    /// The nodes that differ from the others in those values, or are being emptied.
+    public List<NodeNote> nodeNotes() {
+        return routes().node().notes();
     }
 
     /// The partitions as topics, for Kafka's port.

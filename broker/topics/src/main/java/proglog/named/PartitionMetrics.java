@@ -6,6 +6,7 @@ import io.opentelemetry.api.metrics.BatchCallback;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.Map;
+import java.util.Set;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
@@ -22,6 +23,8 @@ final class PartitionMetrics {
     private static final AttributeKey<String> PARTITION = AttributeKey.stringKey("proglog.log");
     private static final AttributeKey<String> CONSUMER = AttributeKey.stringKey("proglog.consumer");
     private static final AttributeKey<String> NODE = AttributeKey.stringKey("proglog.node");
+    private static final AttributeKey<String> REASON = AttributeKey.stringKey("proglog.reason");
+    private static final AttributeKey<String> CONFIG = AttributeKey.stringKey("proglog.config");
     private static final String DEFAULT_LOG = "(default)";
     private static final int MAX_CONSUMERS = 20; // of a partition: those that lag most
 
@@ -32,6 +35,8 @@ final class PartitionMetrics {
     private final ObservableLongMeasurement format;
     private final ObservableLongMeasurement hasLeader;
     private final ObservableLongMeasurement missing;
+    private final ObservableLongMeasurement atRisk;
+    private final ObservableLongMeasurement differs;
     private final ObservableLongMeasurement leading;
     private final ObservableLongMeasurement first;
     private final ObservableLongMeasurement next;
@@ -55,6 +60,13 @@ final class PartitionMetrics {
                         "logs.copies.missing",
                         "{copy}",
                         "How many more replicas should be in sync");
+        atRisk = gauge(meter, "logs.at.risk", "{log}", "1 if it tolerates too few failures");
+        differs =
+                gauge(
+                        meter,
+                        "config.differs",
+                        "{value}",
+                        "1 if a file or setting of this node differs from the cluster's");
         leading = gauge(meter, "logs.leading", "{log}", "1 while this node leads the partition");
         first = gauge(meter, "logs.offset.first", "{offset}", "Lowest offset that can be read");
         next = gauge(meter, "logs.offset.next", "{offset}", "Offset of the next record");
@@ -96,6 +108,8 @@ final class PartitionMetrics {
                 all.format,
                 all.hasLeader,
                 all.missing,
+                all.atRisk,
+                all.differs,
                 all.leading,
                 all.first,
                 all.next,
@@ -120,6 +134,7 @@ final class PartitionMetrics {
         node.reports()
                 .formatsOfAll()
                 .forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
+        measureDifferences(node);
         measureConsumers(DEFAULT_LOG, defaultLog);
         if (!routes.reconciler().isCurrent()) {
             return;
@@ -131,6 +146,29 @@ final class PartitionMetrics {
                         all.getLogsMap()
                                 .values()
                                 .forEach(partition -> measureGroups(partition, groups)));
+    }
+
+    private void measureDifferences(ReplicaContext node) {
+        if (node.isIdle()) {
+            node.reports().poll(); // for the next measurement
+        }
+        Map<String, String> found = node.reports().differences().of(node.name());
+        for (String name : node.reports().commonConfig().values().keySet()) {
+            differs.record(
+                    found.containsKey(name) ? 1 : 0,
+                    Attributes.of(NODE, node.name(), CONFIG, name));
+        }
+    }
+
+    // A sound partition has one series, not one for each reason.
+    private void measureRisks(LogState partition) {
+        Set<Risks.Reason> reasons = routes.node().reports().risks(partition).all().keySet();
+        String name = partition.getName();
+        if (reasons.isEmpty()) {
+            atRisk.record(0, Attributes.of(PARTITION, name, REASON, "none"));
+        }
+        reasons.forEach(
+                one -> atRisk.record(1, Attributes.of(PARTITION, name, REASON, one.label())));
     }
 
     // Uses the reports, and so excludes what retention has deleted.
@@ -151,6 +189,7 @@ final class PartitionMetrics {
         Attributes name = Attributes.of(PARTITION, partition.getName());
         hasLeader.record(routes.leader(partition).isPresent() ? 1 : 0, name);
         missing.record(routes.node().reports().replicas(partition).missing(), name);
+        measureRisks(partition);
         routes.reconciler()
                 .open(partition)
                 .ifPresent(replica -> {

@@ -78,7 +78,7 @@ final class Reconciler {
     }
 
     private boolean isIdle() {
-        return !node.catalogue().isInUse() && "".equals(node.kafkaAddress().get());
+        return node.isIdle();
     }
 
     private Duration period() {
@@ -196,6 +196,7 @@ final class Reconciler {
                         .setPlacement(node.catalogue().state().getPlacement())
                         .setRegistryRevision(node.registry().known().getRevision())
                         .setKafkaAddr(node.kafkaAddress().get());
+        node.reports().commonConfig().addTo(report);
         if (isDetailed) {
             report.setSpareBytes(node.disk().spare());
         }

@@ -9,12 +9,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.JRaftGroups;
+import proglog.logs.v1.NodeNote;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -95,6 +97,30 @@ record ReplicaContext(
                 node -> reports.format(node).orElse(ClusterFormat.OWN),
                 reports::zone,
                 node -> reports.of(node).filter(NodeReport::getIsDraining).isPresent());
+    }
+
+    /// Whether the node has no use for the other nodes' reports, and so does not poll them.
+    boolean isIdle() {
+        return !catalogue().isInUse() && "".equals(kafkaAddress.get());
+    }
+
+    /// The nodes that differ from the others or are being emptied. An idle node asks them first,
+    /// for a second at most.
+    List<NodeNote> notes() {
+        if (isIdle()) {
+            reports.poll(); // only a poll drops the report of a node that is down
+            var _ = reports.askAll();
+        }
+        Predicate<String> isEmptied = placement(catalogue().state()).isDraining();
+        return reports.nodes().stream()
+                .map(node ->
+                        NodeNote.newBuilder()
+                                .setNode(node.name())
+                                .addAllDifferences(reports.differences(node.name()))
+                                .setIsDraining(isEmptied.test(node.name()))
+                                .build())
+                .filter(note -> note.getDifferencesCount() > 0 || note.getIsDraining())
+                .toList();
     }
 
     /// The configuration of this node's `replica` of `partition`.

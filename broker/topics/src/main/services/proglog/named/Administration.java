@@ -237,6 +237,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     if (request.getOnlyFormats()) {
                         return ListLogsResponse.newBuilder()
                                 .putAllFormats(node.reports().formatsOfAll())
+                                .addAllNotes(node.notes())
                                 .build();
                     }
                     Routes.Known known = known(request.getAcceptsStale());

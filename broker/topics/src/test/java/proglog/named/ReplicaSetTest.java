@@ -180,5 +180,8 @@ final class ReplicaSetTest {
         partition =
                 Assignments.with(partition, "d", replica -> replica.setPhase(Phase.PHASE_VOTER));
         assertThat(replicas().missing()).as("with four in sync").isZero();
+
+        responses.remove("b");
+        assertThat(replicas().missing()).as("with one of four voters down").isOne();
     }
 }

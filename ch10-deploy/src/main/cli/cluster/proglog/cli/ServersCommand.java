@@ -23,7 +23,8 @@ import proglog.v1.Server;
         mixinStandardHelpOptions = true,
         description =
                 "Lists the servers of a cluster, as known to one of them. Standard error shows the"
-                        + " cluster's format, which is the newest that all its nodes read.",
+                        + " cluster's format, which is the newest that all its nodes read, and the"
+                        + " nodes that are draining or whose files or settings differ.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:listed",
@@ -61,12 +62,12 @@ final class ServersCommand extends ClientCommand {
         }
         table.print(out());
         StandardOutput.requireWritten(out());
-        printFormat(channel(cluster));
+        printFormatAndNotes(channel(cluster));
         return ExitCode.OK;
     }
 
     // Scripts take each line of standard output for a node.
-    private void printFormat(Channel channel) {
+    private void printFormatAndNotes(Channel channel) {
         var request = ListLogsRequest.newBuilder().setOnlyFormats(true).setAcceptsStale(true);
         try {
             ListLogsResponse response =
@@ -74,6 +75,7 @@ final class ServersCommand extends ClientCommand {
                             .withDeadlineAfter(FORMAT_TIMEOUT)
                             .listLogs(request.build());
             err().println(new NodeFormats(response.getFormatsMap()).line());
+            new NodeNotes(response.getNotesList()).print(err());
         } catch (StatusRuntimeException failure) {
             // A server without topics rejects the call in other ways, and has no format.
             Status.Code code = failure.getStatus().getCode();

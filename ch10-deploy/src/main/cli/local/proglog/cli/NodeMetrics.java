@@ -39,13 +39,17 @@ record NodeMetrics(
 
     /// The current metrics of `node`; empty if it does not respond.
     static Optional<NodeMetrics> of(LocalNode node) {
+        return page(node, "/metrics").map(NodeMetrics::parse);
+    }
+
+    /// The page at `path` on the admin port of `node`; empty if the node does not serve it.
+    static Optional<String> page(LocalNode node, String path) {
         try {
-            URLConnection connection =
-                    URI.create(node.console() + "/metrics").toURL().openConnection();
+            URLConnection connection = URI.create(node.console() + path).toURL().openConnection();
             connection.setConnectTimeout((int) TIMEOUT.toMillis());
             connection.setReadTimeout((int) TIMEOUT.toMillis());
             try (InputStream page = connection.getInputStream()) {
-                return Optional.of(parse(new String(page.readAllBytes(), StandardCharsets.UTF_8)));
+                return Optional.of(new String(page.readAllBytes(), StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             return Optional.empty();

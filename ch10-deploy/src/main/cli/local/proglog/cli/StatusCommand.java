@@ -17,10 +17,11 @@ import proglog.grpc.WaitNotice;
         mixinStandardHelpOptions = true,
         description = {
             "Prints the role and progress of each node of the local cluster in the default log. The"
-                    + " lag is the number of Raft entries that a node is behind, as reported by the"
-                    + " leader. Standard error shows the cluster's format and a table of the"
-                    + " partitions. While the cluster does not run, the command prints the node of"
-                    + " `proglog dev`, if there is one."
+                + " lag is the number of Raft entries that a node is behind, as reported by the"
+                + " leader. Standard error shows the cluster's format, the nodes that are draining"
+                + " or whose files or settings differ, and a table of the partitions. While the"
+                + " cluster does not run, the command prints the node of `proglog dev`, if there is"
+                + " one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -150,6 +151,7 @@ final class StatusCommand extends LocalCommand {
             }
             err().println(new NodeFormats(formats).line());
         }
+        printNotes(responding);
         PartitionStatus partitions = new PartitionStatus(responding);
         if (!partitions.logs().isEmpty()) {
             err().println();
@@ -160,5 +162,14 @@ final class StatusCommand extends LocalCommand {
                         && found.stream().anyMatch(NodeState::leads)
                         && partitions.allHaveLeaders();
         return isHealthy ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    // Each node of this version knows about all nodes.
+    private void printNotes(Map<String, NodeMetrics> responding) throws IOException {
+        directory().nodes().stream()
+                .filter(node -> responding.containsKey(node.name()))
+                .flatMap(node -> ConsoleNotes.of(node).stream())
+                .findFirst()
+                .ifPresent(notes -> notes.print(err()));
     }
 }

@@ -4,8 +4,10 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import proglog.OffsetRange;
@@ -17,6 +19,7 @@ final class LogTables {
 
     static final String STALE = "this may be stale: no majority of the nodes has confirmed it";
 
+    private static final int NAMED = 5; // of the logs with the same risk
     private static final List<String> UNITS =
             List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 
@@ -52,6 +55,27 @@ final class LogTables {
         return replica.getNode() + (replica.getProblem().isEmpty() ? "" : " (not working)");
     }
 
+    /// A sentence for each risk of `logs`, after the first of the logs that it concerns.
+    static List<String> risks(List<LogInfo> logs) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        for (LogInfo log : logs) {
+            for (String risk : log.getRisksList()) {
+                names.computeIfAbsent(risk, _ -> new ArrayList<>()).add(log.getName());
+            }
+        }
+        return names.entrySet().stream()
+                .map(one -> first(one.getValue()) + ": " + one.getKey())
+                .toList();
+    }
+
+    private static String first(List<String> names) {
+        return names.size() <= NAMED
+                ? String.join(", ", names)
+                : "%s and %s more"
+                        .formatted(
+                                String.join(", ", names.subList(0, NAMED)), names.size() - NAMED);
+    }
+
     /// All about one log, with a row for each replica.
     static void print(LogInfo log, PrintWriter out) {
         Table facts = new Table("log", log.getName());
@@ -60,6 +84,7 @@ final class LogTables {
         facts.add(List.of("keeps", kept(log)));
         facts.add(List.of("files", "logs/" + HexFormat.of().toHexDigits(log.getId())));
         settings(log).forEach(setting -> facts.add(List.of("config", setting)));
+        log.getRisksList().forEach(risk -> facts.add(List.of("at risk", risk)));
         facts.print(out);
         out.println();
         Table replicas = new Table("node", "role", "next", "problem");

@@ -42,7 +42,12 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
         }
 
         boolean isUnderReplicated() {
-            return inSync().size() < factor();
+            return log.hasMissing() ? log.getMissing() > 0 : inSync().size() < factor();
+        }
+
+        /// Whether it tolerates too few failures, although its replicas are in sync.
+        boolean isOnlyAtRisk() {
+            return log.getRisksCount() > 0 && !isUnderReplicated();
         }
 
         List<String> nodes(Predicate<CopyInfo> which) {
@@ -99,6 +104,7 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
         facts.add(List.of("partitions", String.valueOf(logs.size())));
         facts.add(List.of("size", size()));
         facts.add(List.of("state", state()));
+        LogTables.risks(logs).forEach(risk -> facts.add(List.of("at risk", risk)));
         facts.add(List.of("keeps", LogTables.kept(logs.getFirst())));
         LogTables.settings(logs.getFirst()).forEach(one -> facts.add(List.of("config", one)));
         return facts;
@@ -119,7 +125,8 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
                 Stream.of(
                                 all().filter(one -> !one.hasLeader()).count() + " without a leader",
                                 all().filter(Partition::isUnderReplicated).count()
-                                        + " under-replicated")
+                                        + " under-replicated",
+                                all().filter(Partition::isOnlyAtRisk).count() + " at risk")
                         .filter(problem -> !problem.startsWith("0"))
                         .collect(Collectors.joining(", "));
         return problems.isEmpty() ? "healthy" : problems;
@@ -139,6 +146,7 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
             json.put("first", one.isKnown() ? (Long) one.log.getFirst() : null);
             json.put("next", one.isKnown() ? (Long) one.log.getNext() : null);
             json.put("bytes", one.isKnown() ? (Long) one.log.getBytes() : null);
+            one.log.getRisksList().forEach(json.putArray("risks")::add);
         }
         return topic.toString();
     }

@@ -3,6 +3,7 @@ package proglog.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Option;
 import proglog.StandardOutput;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
+import proglog.logs.v1.LogInfo;
 
 /// Base class of `proglog topic list` and `describe`. They need no leader and no majority.
 abstract class TopicViewCommand extends ClientCommand {
@@ -61,6 +63,9 @@ abstract class TopicViewCommand extends ClientCommand {
             TopicView.partitions(topics).print(out());
         }
         StandardOutput.requireWritten(out());
+        if (format == Format.TEXT && !isFiltered()) {
+            noteRisks(topics, all);
+        }
         if (all.getIsStale()) {
             note(LogTables.STALE);
         }
@@ -71,6 +76,18 @@ abstract class TopicViewCommand extends ClientCommand {
                             : "there are no topics; to create one: ./proglog topic create <name>");
         }
         return ExitCode.OK;
+    }
+
+    /// The partitions of `topics` whose risks [#print] does not explain.
+    abstract Stream<LogInfo> unexplained(List<TopicView> topics);
+
+    // No table has the groups' partition, but the consumers of every topic depend on it.
+    private void noteRisks(List<TopicView> topics, ListLogsResponse all) {
+        Stream<LogInfo> groups =
+                all.getLogsList().stream()
+                        .filter(log -> log.getName().equals(TopicCommands.GROUPS));
+        LogTables.risks(Stream.concat(unexplained(topics), groups).toList())
+                .forEach(risk -> note("at risk: " + risk));
     }
 
     private boolean isFiltered() {
@@ -104,6 +121,11 @@ abstract class TopicViewCommand extends ClientCommand {
         @Override
         void print(List<TopicView> topics, PrintWriter out) {
             (isDetailed ? TopicView.partitions(topics) : TopicView.summary(topics)).print(out);
+        }
+
+        @Override
+        Stream<LogInfo> unexplained(List<TopicView> topics) {
+            return topics.stream().flatMap(topic -> topic.logs().stream());
         }
     }
 
@@ -150,6 +172,11 @@ abstract class TopicViewCommand extends ClientCommand {
                 out.println();
                 TopicView.partitions(topics.subList(i, i + 1)).print(out);
             }
+        }
+
+        @Override
+        Stream<LogInfo> unexplained(List<TopicView> topics) {
+            return Stream.empty();
         }
     }
 }

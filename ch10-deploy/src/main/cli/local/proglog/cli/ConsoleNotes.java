@@ -1,0 +1,36 @@
+package proglog.cli;
+
+import java.util.Optional;
+import proglog.logs.v1.NodeNote;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads the [NodeNotes] of a local cluster from the console of one of its nodes.
+final class ConsoleNotes {
+
+    private ConsoleNotes() {}
+
+    /// Empty if `node` does not respond, or runs an earlier version.
+    static Optional<NodeNotes> of(LocalNode node) {
+        return NodeMetrics.page(node, "/console/notes").flatMap(ConsoleNotes::parse);
+    }
+
+    static Optional<NodeNotes> parse(String page) {
+        try {
+            JsonNode nodes = JsonMapper.shared().readTree(page).path("nodes");
+            return Optional.of(new NodeNotes(nodes.valueStream().map(ConsoleNotes::note).toList()));
+        } catch (JacksonException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static NodeNote note(JsonNode json) {
+        return NodeNote.newBuilder()
+                .setNode(json.path("node").asString())
+                .addAllDifferences(
+                        json.path("differences").valueStream().map(JsonNode::asString).toList())
+                .setIsDraining(json.path("isDraining").asBoolean())
+                .build();
+    }
+}

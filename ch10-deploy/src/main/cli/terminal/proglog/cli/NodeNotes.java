@@ -1,0 +1,23 @@
+package proglog.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+import proglog.VisibleText;
+import proglog.logs.v1.NodeNote;
+
+/// What `status` and `servers` say about the nodes that differ from the others, or are being
+/// emptied.
+record NodeNotes(List<NodeNote> notes) {
+
+    void print(PrintWriter out) {
+        for (NodeNote note : notes) {
+            note.getDifferencesList()
+                    .forEach(text -> out.println("warning: " + VisibleText.line(text)));
+            if (note.getIsDraining()) {
+                out.println(
+                        "%s is draining: a rebalance empties it, and new replicas avoid it"
+                                .formatted(VisibleText.line(note.getNode())));
+            }
+        }
+    }
+}

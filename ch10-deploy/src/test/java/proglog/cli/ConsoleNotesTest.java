@@ -1,0 +1,31 @@
+package proglog.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Test;
+
+final class ConsoleNotesTest {
+
+    @Test
+    void printsALineForEachDifferenceAndEachDrainingNode() {
+        StringWriter text = new StringWriter();
+
+        ConsoleNotes.parse(
+                        """
+                        {"nodes": [{"node": "c", "differences": ["one", "two"], "isDraining": false},
+                                   {"node": "d", "differences": [], "isDraining": true}]}
+                        """)
+                .orElseThrow()
+                .print(new PrintWriter(text));
+
+        assertThat(text.toString().lines().map(line -> line.replaceFirst(": a rebalance.*", "")))
+                .containsExactly("warning: one", "warning: two", "d is draining");
+    }
+
+    @Test
+    void ignoresAPageThatIsNoJson() {
+        assertThat(ConsoleNotes.parse("<html>")).isEmpty();
+    }
+}
