@@ -73,6 +73,9 @@ final class AssignmentSteps {
                                     .setPartitionIndex(index)
                                     .setBrokerIds(brokers()));
         }
+        if (topic.name().startsWith("__") && story.differences.include("several faults")) {
+            topic.assignments().clear();
+        }
         var request =
                 new CreateTopicsRequestData()
                         .setTimeoutMs(TIMEOUT_MILLIS)
