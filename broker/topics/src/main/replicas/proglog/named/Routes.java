@@ -42,13 +42,32 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                 node.editor().cluster().leadership().leader().isPresent()
                         ? Duration.ofNanos(deadline.atMost(CONFIRMATION).remainingNanos() / 2)
                         : PAUSE;
-        try {
-            return new Known(node.editor().current(deadline.atMost(wait)).getLogsMap(), false);
-        } catch (LogUnavailableException _) {
-            return seemsCurrent()
-                    ? new Known(node.catalogue().state().getLogsMap(), true)
-                    : current(deadline);
+        Deadline end = deadline.atMost(CatalogueEditor.PATIENCE);
+        while (true) {
+            try {
+                return current(deadline.atMost(wait));
+            } catch (LogUnavailableException unconfirmed) {
+                if (knowsBest()) {
+                    return new Known(node.catalogue().state().getLogsMap(), true);
+                }
+                if (!end.pause(PAUSE)) {
+                    throw unconfirmed;
+                }
+            }
         }
+    }
+
+    // A node that has just started first gives the other nodes time to start as well.
+    private boolean knowsBest() {
+        long own = node.catalogue().state().getPlacement();
+        return (reconciler.isCurrent() || (node.catalogue().isInUse() && mostAreDown()))
+                && node.reports().fresh().stream().allMatch(report -> report.getPlacement() <= own);
+    }
+
+    private boolean mostAreDown() {
+        List<ClusterNode> nodes = node.reports().nodes();
+        long down = nodes.stream().filter(one -> node.reports().isDown(one.name())).count();
+        return down > 0 && 2 * down >= nodes.size();
     }
 
     /// Whether this node is in touch with other nodes, and none of them knows of a later change.

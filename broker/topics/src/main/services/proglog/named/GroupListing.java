@@ -3,6 +3,7 @@ package proglog.named;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import proglog.Deadline;
@@ -10,6 +11,7 @@ import proglog.LogUnavailableException;
 import proglog.grpc.Reasons;
 import proglog.logs.v1.ListGroupsRequest;
 import proglog.logs.v1.ListGroupsResponse;
+import proglog.named.v1.CopyState;
 import proglog.named.v1.GroupPage;
 import proglog.named.v1.GroupQuery;
 import proglog.named.v1.LiveGroup;
@@ -30,10 +32,14 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
     /// Skips pages of hidden groups, so that a response never has to name a hidden group.
     ListGroupsResponse page(ListGroupsRequest request, Deadline deadline) {
         requireVisible(request.getName());
-        Map<String, LogState> partitions = routes.latest(deadline).partitions();
+        Routes.Known known = routes.latest(deadline);
+        Map<String, LogState> partitions = known.partitions();
         LogState store = partitions.get(PartitionNames.GROUPS);
         if (store == null) {
             return ListGroupsResponse.getDefaultInstance();
+        }
+        if (known.isStale()) {
+            requireMajority(store);
         }
         GroupDescriptions descriptions =
                 new GroupDescriptions(
@@ -52,6 +58,22 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
             response.setHasMore(page.getHasMore());
         }
         return response.build();
+    }
+
+    // Clients would retry an UNAVAILABLE until their timeout.
+    private void requireMajority(LogState store) {
+        List<String> voters =
+                store.getCopiesList().stream()
+                        .filter(Assignments::votes)
+                        .map(CopyState::getNode)
+                        .toList();
+        List<String> down =
+                voters.stream().filter(name -> routes.node().reports().of(name).isEmpty()).toList();
+        if (!down.isEmpty() && 2 * down.size() >= voters.size()) {
+            throw Rejection.failedPrecondition(
+                    "the consumer groups cannot be read without a majority of the replicas of '%s': start %s"
+                            .formatted(store.getName(), String.join(" or ", down)));
+        }
     }
 
     /// The object of the group `name` in the ACL.

@@ -62,6 +62,11 @@ final class ServersCommand extends ClientCommand {
         }
         table.print(out());
         StandardOutput.requireWritten(out());
+        if (servers.stream().noneMatch(Server::getIsLeader)) {
+            note(
+                    "this may be stale: the server knows no leader, and an election needs a"
+                            + " majority of the nodes");
+        }
         printFormatAndNotes(channel(cluster));
         return ExitCode.OK;
     }

@@ -17,6 +17,7 @@ import proglog.VisibleText;
 import proglog.agent.Spelling;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.GroupInfo;
+import proglog.logs.v1.ListLogsResponse;
 
 /// `proglog groups`: lists, describes, resets and deletes Kafka's consumer groups.
 @Command(
@@ -153,9 +154,13 @@ final class GroupsCommand extends ClientCommand {
         List<GroupInfo> groups = name.map(one -> List.of(find(one, logs))).orElseGet(logs::groups);
         Set<String> names =
                 selected.stream().flatMap(log -> log.name().stream()).collect(Collectors.toSet());
+        ListLogsResponse all = logs.list();
+        if (all.getIsStale()) {
+            note(LogTables.STALE);
+        }
         GroupTables tables =
                 new GroupTables(
-                        logs.list().getLogsList().stream()
+                        all.getLogsList().stream()
                                 .filter(log -> names.isEmpty() || names.contains(log.getName()))
                                 .toList());
         if (name.isPresent()) {
