@@ -93,7 +93,7 @@ public final class Agent implements AutoCloseable {
             parts.add(ProbePort.start(config.probeBind().get(), health), ProbePort::close);
         }
         Console console = AdminPort.console(config, settings, admin, telemetry);
-        NamedLogs logs = new NamedLogs(config.zone());
+        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter());
         ReplicatedNode node =
                 wiring.join(config.node(), log -> List.of(console.service(log)), logs::around);
         Broker broker =
@@ -109,8 +109,7 @@ public final class Agent implements AutoCloseable {
         }
         LogServer server =
                 wiring.serve(config.rpcBind(), services, Broker.actions(), NamedLogs::object);
-        // The first step of closing.
-        parts.add(logs, config.node().leavesOnStop() ? NamedLogs::leave : NamedLogs::handOver);
+        parts.add(logs, new Departure(config)::begin); // the first step of closing
         return new Agent(config, parts, health, node, server, admin);
     }
 

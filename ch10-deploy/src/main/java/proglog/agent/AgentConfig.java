@@ -31,6 +31,8 @@ import proglog.storage.SegmentedLogConfig;
 /// @param drainDelay how long a stopping node keeps serving after it reports not ready
 /// @param maxLogCopies how many replicas of partitions the node may have
 /// @param kafka the port for Kafka's clients, if any
+/// @param replaceAfter how long a node may be down before its replicas move; zero means never
+/// @param serviceAccount the directory of the pod's Kubernetes token, if any
 public record AgentConfig(
         NodeConfig node,
         InetSocketAddress rpcBind,
@@ -42,7 +44,9 @@ public record AgentConfig(
         TelemetryConfig telemetry,
         Duration drainDelay,
         int maxLogCopies,
-        Optional<KafkaConfig> kafka) {
+        Optional<KafkaConfig> kafka,
+        Duration replaceAfter,
+        Optional<Path> serviceAccount) {
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9._]{0,62}";
     private static final String CLUSTER = "[a-zA-Z][a-zA-Z0-9_-]{0,62}";
@@ -82,6 +86,35 @@ public record AgentConfig(
                 Optional.empty());
     }
 
+    /// With the default of `replace-after`, and without a Kubernetes token.
+    public AgentConfig(
+            NodeConfig node,
+            InetSocketAddress rpcBind,
+            AdminPlace admin,
+            Optional<InetSocketAddress> probeBind,
+            TlsFiles server,
+            TlsFiles peer,
+            AccessFiles access,
+            TelemetryConfig telemetry,
+            Duration drainDelay,
+            int maxLogCopies,
+            Optional<KafkaConfig> kafka) {
+        this(
+                node,
+                rpcBind,
+                admin,
+                probeBind,
+                server,
+                peer,
+                access,
+                telemetry,
+                drainDelay,
+                maxLogCopies,
+                kafka,
+                SettingType.time(Setting.REPLACE_AFTER.fallback()),
+                Optional.empty());
+    }
+
     /// The data directory.
     public Path data() {
         return node.consensus().directory();
@@ -115,7 +148,9 @@ public record AgentConfig(
                 SideSettings.telemetry(settings),
                 atMost(settings, Setting.DRAIN_DELAY, MAX_DELAY),
                 SettingType.limit(settings.text(Setting.MAX_LOG_COPIES)),
-                SideSettings.kafka(settings, addresses));
+                SideSettings.kafka(settings, addresses),
+                settings.time(Setting.REPLACE_AFTER),
+                SideSettings.serviceAccount(settings));
     }
 
     private static NodeConfig node(Configuration settings, Addresses addresses) {

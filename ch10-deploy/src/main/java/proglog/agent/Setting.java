@@ -89,6 +89,15 @@ public enum Setting {
             "false",
             "on shutdown, leave the voters and give up all replicas; for a node that will not"
                     + " come back"),
+    SERVICE_ACCOUNT_DIR(
+            SettingType.PATH,
+            "",
+            "directory with a pod's Kubernetes token; a pod that a scale-down removes then gives up"
+                    + " its replicas"),
+    REPLACE_AFTER(
+            SettingType.TIME,
+            "5m",
+            "how long a node may be down before its replicas move to other nodes; 0s means never"),
     ENGINE(SettingType.ENGINE, "jraft", "Raft implementation"),
     ACL_MODEL_FILE(SettingType.PATH, "acl/model.conf", "Casbin model that interprets the policy"),
     ACL_POLICY_FILE(SettingType.PATH, "acl/policy.csv", "the ACL; reloaded when the file changes"),

@@ -34,6 +34,7 @@ final class CommonSettings {
                 raft.retainAge().equals(SegmentedLogConfig.FOREVER)
                         ? "0s"
                         : time(raft.retainAge()));
+        values.put(Setting.REPLACE_AFTER, time(config.replaceAfter()));
         values.put(Setting.KAFKA_PORT, config.kafka().isPresent() ? "set" : "not set");
         config.kafka()
                 .ifPresent(kafka -> {

@@ -13,7 +13,7 @@ import proglog.kafka.KafkaConfig;
 import proglog.kafka.UsersFile;
 import proglog.observability.TelemetryConfig;
 
-/// Reads the settings of what a node can do without: telemetry, and the port for Kafka's clients.
+/// Reads the settings of what a node can do without: telemetry, Kafka's port and Kubernetes.
 final class SideSettings {
 
     private static final Logger logger = LoggerFactory.getLogger(SideSettings.class);
@@ -56,6 +56,12 @@ final class SideSettings {
                         isPlaintext,
                         SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
                         Optional.of(usersFile(settings, isPlaintext))));
+    }
+
+    static Optional<Path> serviceAccount(Configuration settings) {
+        return settings.text(Setting.SERVICE_ACCOUNT_DIR).isBlank()
+                ? Optional.empty()
+                : Optional.of(settings.path(Setting.SERVICE_ACCOUNT_DIR));
     }
 
     private static Path usersFile(Configuration settings, boolean isPlaintext) {

@@ -45,7 +45,7 @@ final class CatalogueOutageTest {
     void start() throws IOException {
         agents = TestAgents.in(folder);
         kafka = new TestKafka(agents, NODES);
-        // Without room for another replica, a node that stops moves none of a topic.
+        // Both partitions are then on b and c.
         Map.of("a", "1", "b", "2", "c", "2", "d", "1")
                 .forEach((node, most) -> agents.settings(node).put(Setting.MAX_LOG_COPIES, most));
         agents.startThree();

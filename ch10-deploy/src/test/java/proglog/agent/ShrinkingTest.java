@@ -54,8 +54,10 @@ final class ShrinkingTest {
 
     @Tag("slow")
     @Test
-    void twoOfFiveNodesStopOneAfterTheOther() throws IOException {
+    void oneOfFiveNodesStopsAndAnotherLeaves() throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
+            var _ = agents.settings("a"); // the first node bootstraps
+            agents.settings("b").put(Setting.LEAVE_ON_STOP, "true");
             agents.startThree();
             try (Proglog client = agents.connect("root")) {
                 LOGS.forEach(name -> client.logs().create(name).append(Message.of(name)));

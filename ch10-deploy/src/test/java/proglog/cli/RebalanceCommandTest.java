@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.named.v1.BalancerGrpc;
+import proglog.named.v1.CancelRequest;
+import proglog.named.v1.CancelResponse;
 import proglog.named.v1.RebalanceRequest;
 import proglog.named.v1.RebalanceRequest.Step;
 import proglog.named.v1.RebalanceResponse;
@@ -147,6 +149,54 @@ final class RebalanceCommandTest {
     }
 
     @Test
+    void namesTheClusterTheDrainingNodesAndThoseThatDiffer() {
+        script(
+                plan().addNodes(Node.newBuilder().setName("c").setIsDraining(true))
+                        .addNodes(
+                                Node.newBuilder().setName("d").addDifferences("its ACL differs")));
+
+        assertThat(node.rows(3, "rebalance -y"))
+                .anyMatch(line -> line.matches("rebalancing the cluster at 127.0.0.1:.*"))
+                .anyMatch(line -> line.startsWith("proglog: c is draining"))
+                .last()
+                .asString()
+                .contains("d gets no replicas and no leaders", "its ACL differs");
+    }
+
+    @Test
+    void printsThePlanAsJson() {
+        script(plan(FIRST).addNodes(Node.newBuilder().setName("a").setReplicas(1)));
+
+        assertThat(node.rows(0, "rebalance --json").getFirst())
+                .startsWith("{\"cluster\":")
+                .contains("{\"node\":\"a\",\"zone\":null,\"replicas\":1,")
+                .contains("[{\"partition\":\"t\",\"from\":\"a\",\"to\":\"d\",\"bytes\":2097152}]")
+                .endsWith("\"carriedOut\":false,\"balanced\":false}");
+    }
+
+    @Test
+    void stopsWhenAnotherCommandCancelsIt() {
+        script(plan(FIRST).setCancellations(3), plan().setIsCancelled(true));
+
+        assertThat(node.rows(3, "rebalance --yes").getLast()).contains("was cancelled");
+        assertThat(requests.getLast().getCancellations()).isEqualTo(3);
+    }
+
+    @Test
+    void saysWhatItHasCancelled() {
+        assertThat(node.rows(0, "rebalance --cancel"))
+                .startsWith(
+                        "t stays on a, and does not move to d",
+                        "t:1 goes on moving",
+                        "a is no longer draining");
+        assertThat(node.rows(0, "rebalance --cancel --output json").getFirst())
+                .endsWith("\"moving\":[\"t:1\"],\"noLongerDraining\":[\"a\"]}");
+        assertThat(node.rows(2, "rebalance --cancel --without a").getFirst())
+                .contains("takes no --without");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
     void asksForAnUpgradeOfAnEarlierVersion() {
         node.failures.put("Rebalance ", Status.UNIMPLEMENTED);
 
@@ -164,6 +214,17 @@ final class RebalanceCommandTest {
 
     // Gives the scripted responses in turn, and then repeats the last one.
     private final class Balancer extends BalancerGrpc.BalancerImplBase {
+
+        @Override
+        public void cancel(CancelRequest request, StreamObserver<CancelResponse> call) {
+            call.onNext(
+                    CancelResponse.newBuilder()
+                            .addUndone(FIRST)
+                            .addMoving("t:1")
+                            .addDrained("a")
+                            .build());
+            call.onCompleted();
+        }
 
         @Override
         public void rebalance(RebalanceRequest request, StreamObserver<RebalanceResponse> call) {

@@ -33,7 +33,7 @@ record BrokerConfig(Topics topics, int autoCreated) {
 
     /// All settings, by name. As in Kafka, a broker describes only itself.
     List<DescribeConfigsResourceResult> describe(String broker, boolean withSynonyms) {
-        Brokers brokers = new Brokers(topics.brokers());
+        Brokers brokers = Brokers.of(topics);
         int id = brokers.id(topics.self());
         if (!broker.equals(String.valueOf(id))) {
             throw Errors.INVALID_REQUEST.exception(

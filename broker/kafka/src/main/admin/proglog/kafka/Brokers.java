@@ -1,45 +1,32 @@
 package proglog.kafka;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import proglog.HostPort;
 import proglog.named.Topics;
 
-/// The nodes of the cluster under the numbers that Kafka's protocol needs. Immutable.
+/// The nodes of the cluster under the numbers that Kafka's protocol needs.
 ///
-/// A node has the number with which its name ends: `node-2` is broker 2. Without one, or if another
-/// name ends alike, it has a hash of its name.
-record Brokers(List<Topics.Broker> nodes) {
+/// @param absentIds of nodes that are down and no voters, but may still have replicas
+record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds) {
 
-    private static final Pattern NUMBERED = Pattern.compile("(?:.*\\D)?(\\d{1,6})");
-    private static final int FIRST_HASH = 1_000_000;
-    private static final int HASHES = 1_000_000_000;
+    /// Any other node has the id that its name suggests.
+    Brokers(List<Topics.Broker> nodes) {
+        this(nodes, name -> new Topics.Broker(name, "", false).id());
+    }
+
+    static Brokers of(Topics topics) {
+        return new Brokers(topics.brokers(), topics::brokerId);
+    }
 
     int id(String node) {
-        Optional<Integer> number = number(node);
-        boolean isShared =
-                nodes.stream()
-                        .anyMatch(other ->
-                                !other.name().equals(node) && number(other.name()).equals(number));
-        return number.filter(_ -> !isShared).orElse(FIRST_HASH + Math.floorMod(hash(node), HASHES));
-    }
-
-    private static Optional<Integer> number(String node) {
-        return Optional.of(NUMBERED.matcher(node))
-                .filter(Matcher::matches)
-                .map(found -> Integer.parseInt(found.group(1)));
-    }
-
-    private static long hash(String node) {
-        CRC32C sum = new CRC32C();
-        sum.update(node.getBytes(UTF_8));
-        return sum.getValue();
+        return nodes.stream()
+                .filter(one -> one.name().equals(node))
+                .mapToInt(Topics.Broker::id)
+                .findAny()
+                .orElseGet(() -> absentIds.applyAsInt(node));
     }
 
     /// Those that clients are told of. A node that is cut off names the others all the same, or its

@@ -40,7 +40,7 @@ record ClusterApi(Topics topics, String clusterId) {
                     "Proglog has no separate controllers: use --bootstrap-server or"
                             + " bootstrap.servers");
         }
-        Brokers brokers = new Brokers(topics.brokers());
+        Brokers brokers = Brokers.of(topics);
         var response =
                 new DescribeClusterResponseData()
                         .setClusterId(clusterId)
@@ -127,7 +127,7 @@ record ClusterApi(Topics topics, String clusterId) {
 
     // Raft counts entries from 1 and Kafka from 0, so a last index equals an end offset.
     private DescribeQuorumResponseData.PartitionData described(Quorum quorum) {
-        Brokers brokers = new Brokers(topics.brokers());
+        Brokers brokers = Brokers.of(topics);
         List<ReplicaState> voters = new ArrayList<>();
         quorum.getLastIndexesMap()
                 .forEach((name, last) ->

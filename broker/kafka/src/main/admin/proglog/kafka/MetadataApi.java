@@ -67,7 +67,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                 .toList();
         boolean mayCreate = isCurrent && request.allowAutoTopicCreation() && !request.isAllTopics();
         awaitFirstLeaders(asked, caller);
-        Brokers brokers = new Brokers(topics.brokers());
+        Brokers brokers = Brokers.of(topics);
         MetadataResponseData response =
                 new MetadataResponseData()
                         .setClusterId(clusterId)
@@ -257,12 +257,12 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                             topics.coordinator(Deadline.after(ELECTION))
                                     .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)
                                     .name();
-                    Brokers brokers = new Brokers(topics.brokers());
+                    Brokers brokers = Brokers.of(topics);
                     HostPort address =
                             brokers.address(node)
                                     .orElseThrow(() ->
                                             Errors.COORDINATOR_NOT_AVAILABLE.exception(
-                                                    node + " has no kafka-port"));
+                                                    node + " has no" + " kafka-port"));
                     response.setNodeId(brokers.id(node))
                             .setHost(address.host())
                             .setPort(address.port());

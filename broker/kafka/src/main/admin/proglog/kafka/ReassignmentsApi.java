@@ -76,8 +76,7 @@ record ReassignmentsApi(Topics topics) {
             topics.admin().cancelReassignment(partition, deadline);
             return;
         }
-        List<String> nodes =
-                new BrokerLists(new Brokers(topics.brokers())).nodes(asked.replicas(), partition);
+        List<String> nodes = new BrokerLists(Brokers.of(topics)).nodes(asked.replicas(), partition);
         long present =
                 partition.getCopiesList().stream().filter(one -> !one.getIsLeaving()).count();
         if (!mayResize && nodes.size() != present) {

@@ -118,7 +118,7 @@ record ReplicasApi(Topics topics) {
     ListPartitionReassignmentsResponseData reassignments(
             ListPartitionReassignmentsRequestData request, Caller caller) {
         KafkaErrors.requireCurrent(topics);
-        Brokers brokers = new Brokers(topics.brokers());
+        Brokers brokers = Brokers.of(topics);
         var response = new ListPartitionReassignmentsResponseData().setErrorMessage(null);
         var selected =
                 PartitionSelection.of(

@@ -118,7 +118,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
                     "with a replica assignment, the number of partitions and the replication factor"
                             + " must be -1");
         }
-        return new BrokerLists(new Brokers(topics.brokers())).ofTopic(topic.assignments());
+        return new BrokerLists(Brokers.of(topics)).ofTopic(topic.assignments());
     }
 
     private List<List<String>> assigned(CreatePartitionsTopic topic, int added) {
@@ -129,7 +129,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
                     "the topic gets %s more partitions, but the assignment names %s"
                             .formatted(added, asked.size()));
         }
-        BrokerLists lists = new BrokerLists(new Brokers(topics.brokers()));
+        BrokerLists lists = new BrokerLists(Brokers.of(topics));
         return asked.stream().map(one -> lists.nodes(one.brokerIds())).toList();
     }
 

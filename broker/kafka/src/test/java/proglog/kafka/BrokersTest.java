@@ -2,6 +2,7 @@ package proglog.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,13 +18,11 @@ final class BrokersTest {
     }
 
     @Test
-    void numbersNodesByTheirNamesWhereThatIsUnique() {
-        Brokers brokers = of(4, "node-12", "east-1", "west-1", "solo");
+    void takesTheIdsOfTheClusterAlsoForANodeThatIsNoVoter() {
+        Brokers brokers =
+                new Brokers(List.of(new Broker("node-12", "host:1", true, "", 7)), _ -> 9);
 
-        assertThat(brokers.id("node-12")).isEqualTo(12);
-        assertThat(Stream.of("east-1", "west-1", "solo").map(brokers::id))
-                .doesNotHaveDuplicates()
-                .allMatch(id -> id >= 1_000_000);
+        assertThat(Stream.of("node-12", "node-3").map(brokers::id)).containsExactly(7, 9);
     }
 
     @Test

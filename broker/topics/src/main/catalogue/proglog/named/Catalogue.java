@@ -83,6 +83,11 @@ final class Catalogue {
             before.getLogsMap()
                     .values()
                     .forEach(partition -> reseed(after, partition, change.getReseed(), index));
+            if (before.hasRegistry()) {
+                after.setRegistry(
+                        NodeEntries.reseeded(
+                                before.getRegistry(), change.getReseed().getNode(), index));
+            }
             return after.build();
         }
         List<LogState> partitions = new ArrayList<>(change.getPutList());

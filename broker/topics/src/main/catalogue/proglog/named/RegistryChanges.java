@@ -37,6 +37,9 @@ final class RegistryChanges {
         if (!after.getSecret().equals(before.getSecret())) {
             put.setSecret(after.getSecret());
         }
+        if (after.getCancellations() != before.getCancellations()) {
+            put.setCancellations(after.getCancellations());
+        }
         return RegistryChange.newBuilder()
                 .setRevision(before.getRevision())
                 .setPut(put)

@@ -55,6 +55,7 @@ public final class NamedLogs implements AutoCloseable {
     private final DiskAdmission admission = new DiskAdmission();
     private final Parts parts = new Parts();
     private final String zone;
+    private final Duration replaceAfter;
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
     private Optional<BindableService> cluster = Optional.empty(); // the same
     private volatile Optional<Readiness> readiness = Optional.empty(); // the same
@@ -77,7 +78,14 @@ public final class NamedLogs implements AutoCloseable {
 
     /// Starts without any partition, on a node in `zone`. An empty text means no zone.
     public NamedLogs(String zone) {
+        this(zone, Reassignments.REPLACE_AFTER);
+    }
+
+    /// The same, on a node that replaces the replicas of a node that has been down for
+    /// `replaceAfter`. Zero means never.
+    public NamedLogs(String zone, Duration replaceAfter) {
         this.zone = zone;
+        this.replaceAfter = replaceAfter;
     }
 
     /// The default log's `engine`, which then also replicates the catalogue of partitions.
@@ -127,7 +135,8 @@ public final class NamedLogs implements AutoCloseable {
                         new AtomicReference<>(""),
                         partition -> routes().groupPositions(partition),
                         events::release);
-        Reconciler reconciler = parts.add(new Reconciler(node, events), Reconciler::close);
+        Reconciler reconciler =
+                parts.add(new Reconciler(node, events, replaceAfter), Reconciler::close);
         Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);
         DefaultLogService positions = new DefaultLogService(defaultLog, nodes);
@@ -301,14 +310,14 @@ public final class NamedLogs implements AutoCloseable {
                 : routes().to(partition, group);
     }
 
-    /// Transfers the leadership of this node's partitions before the node stops. Where a partition
-    /// would lose its majority and other nodes have room, the node also moves its replica there.
-    /// Takes six seconds at most.
+    /// Transfers the leadership of this node's partitions before the node stops. No replica moves.
+    /// Takes two seconds at most.
     public void handOver() {
         routes().reconciler().handOver(false);
     }
 
     /// Like [#handOver], for a node that leaves the cluster, and so gives up all its replicas.
+    /// Takes six seconds at most.
     public void leave() {
         routes().reconciler().handOver(true);
     }

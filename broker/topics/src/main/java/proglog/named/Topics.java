@@ -14,6 +14,7 @@ import proglog.consensus.ClusterNode;
 import proglog.logs.v1.Retention;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
+import proglog.named.v1.Registry;
 
 /// The topics as Kafka's port sees them. Thread-safe.
 ///
@@ -32,9 +33,21 @@ public final class Topics {
 
     /// A node of the cluster.
     ///
-    /// @param address host:port of its Kafka port when it was last up; empty without one
+    /// @param address host:port of its Kafka port when it was last up; empty without one, and until
+    ///   its id is stored
     /// @param zone its setting of that name; empty without one
-    public record Broker(String name, String address, boolean isUp, String zone) {
+    /// @param id its number in Kafka's protocol
+    public record Broker(String name, String address, boolean isUp, String zone, int id) {
+
+        /// A node with the id that its name suggests.
+        public Broker(String name, String address, boolean isUp, String zone) {
+            this(
+                    name,
+                    address,
+                    isUp,
+                    zone,
+                    BrokerIds.of(name, Registry.getDefaultInstance(), List.of()));
+        }
 
         /// A node without a zone.
         public Broker(String name, String address, boolean isUp) {
@@ -93,15 +106,22 @@ public final class Topics {
         if (reports.kafkaAddress(self()).isEmpty()) {
             var _ = reports.askAll();
         }
+        Registration ids = routes.reconciler().registration();
         return reports.nodes().stream()
                 .map(ClusterNode::name)
                 .map(name ->
                         new Broker(
                                 name,
-                                reports.kafkaAddress(name),
+                                ids.isAnnounced(name) ? reports.kafkaAddress(name) : "",
                                 reports.of(name).isPresent(),
-                                reports.zone(name)))
+                                reports.zone(name),
+                                ids.id(name)))
                 .toList();
+    }
+
+    /// The id of the node `name`, which may be down and therefore not among the [#brokers].
+    public int brokerId(String name) {
+        return routes.reconciler().registration().id(name);
     }
 
     /// Waits until this node knows of every change of topics before this call.
@@ -109,10 +129,11 @@ public final class Topics {
         var _ = node.editor().current(deadline);
     }
 
-    /// Whether the node's catalogue has been current since the node's start. Waits for that until
-    /// `deadline`. Before that, the node must say nothing about topics.
+    /// Whether the node's catalogue has been current since the node's start, and has the node's id.
+    /// Waits for that until `deadline`. Before that, the node must say nothing about topics.
     public boolean awaitLoaded(Deadline deadline) {
-        return deadline.poll(POLL_PERIOD, routes.reconciler()::isCurrent);
+        return deadline.poll(POLL_PERIOD, routes.reconciler()::isCurrent)
+                && routes.reconciler().registration().awaitId(deadline);
     }
 
     /// Whether the node may respond from a catalogue that it could not [#refresh]: it is in touch

@@ -54,12 +54,19 @@ record BalancePlan(
     // after a move is the rest of the plan before it.
     private static final int TIE = 1 << 16;
 
-    private static final long EMPTY_REPLICA_BYTES = 3L << 20; // reserved and preallocated
-
     /// @param zone empty if the node has none; it then counts as a zone of its own
     /// @param limit how many replicas it may have; 0 empties the node
     /// @param spareBytes how much may be moved to its disk
-    record Node(String name, String zone, int limit, long spareBytes) {
+    /// @param isBarred whether it gets no replica and no leadership that it does not have
+    record Node(String name, String zone, int limit, long spareBytes, boolean isBarred) {
+
+        Node(String name, String zone, int limit, long spareBytes) {
+            this(name, zone, limit, spareBytes, false);
+        }
+
+        private boolean isOpen() {
+            return limit > 0 && !isBarred;
+        }
 
         private String domain() {
             return zone.isEmpty() ? "node " + name : zone;
@@ -80,7 +87,8 @@ record BalancePlan(
         BiPredicate<PartitionLoad, Node> mayHold =
                 (partition, node) ->
                         partition.replicas().contains(node.name())
-                                || (count.applyAsInt(node) < node.limit()
+                                || (!node.isBarred()
+                                        && count.applyAsInt(node) < node.limit()
                                         && fitting.getOrDefault(node.name(), Set.of(partition))
                                                 .contains(partition));
         while (true) {
@@ -119,8 +127,8 @@ record BalancePlan(
         Set<PartitionLoad> fit = new HashSet<>();
         long left = node.spareBytes();
         for (PartitionLoad partition : absent) {
-            if (partition.bytes() + EMPTY_REPLICA_BYTES <= left) {
-                left -= partition.bytes() + EMPTY_REPLICA_BYTES;
+            if (partition.bytes() + DiskRoom.EMPTY_REPLICA_BYTES <= left) {
+                left -= partition.bytes() + DiskRoom.EMPTY_REPLICA_BYTES;
                 fit.add(partition);
             }
         }
@@ -137,7 +145,7 @@ record BalancePlan(
             Set<String> restricted) {
         List<Node> full =
                 nodes.stream()
-                        .filter(node -> node.limit() > 0)
+                        .filter(Node::isOpen)
                         .filter(node ->
                                 restricted.contains(node.name())
                                         || count(placed, node.name()) >= node.limit())
@@ -184,13 +192,13 @@ record BalancePlan(
                         nodes,
                         partitions,
                         (partition, node) ->
-                                placed.getOrDefault(partition, List.of()).contains(node),
+                                mayLead(node, partition, placed.getOrDefault(partition, List.of())),
                         partition -> partition.replicas().subList(0, 1),
                         _ -> partitions.size());
         Map<String, List<String>> replicas = new LinkedHashMap<>();
         List<Move> moves = new ArrayList<>();
         List<String> lackingZones = new ArrayList<>();
-        long offered = zones(nodes.stream().filter(node -> node.limit() > 0).toList());
+        long offered = zones(nodes.stream().filter(Node::isOpen).toList());
         placed.forEach((partition, own) -> {
             if (zones(own) < Math.min(own.size(), offered)) {
                 lackingZones.add(partition.name());
@@ -201,6 +209,17 @@ record BalancePlan(
             moves.addAll(moves(partition, nodes, own));
         });
         return new BalancePlan(replicas, moves, full, lackingZones);
+    }
+
+    private static boolean mayLead(Node node, PartitionLoad partition, List<Node> planned) {
+        return planned.contains(node)
+                && (!node.isBarred()
+                        || partition.replicas().getFirst().equals(node.name())
+                        || planned.stream()
+                                .allMatch(one ->
+                                        one.isBarred()
+                                                && !one.name()
+                                                        .equals(partition.replicas().getFirst())));
     }
 
     private static long zones(List<Node> nodes) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -15,15 +17,18 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.Founder;
 import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
 
 /// Places a partition's replicas on live nodes: in different zones as far as possible, and there on
-/// the nodes that have the fewest replicas. Immutable.
+/// the nodes that have room on their disks and the fewest replicas. Immutable.
 ///
 /// @param nodes all nodes of the cluster
 /// @param limit how many replicas a node may have, by its name
 /// @param format the [ClusterFormat] that a node reads, by its name
 /// @param zone of a node, by its name; empty if it has none
 /// @param isDraining whether a node gets replicas only for want of other nodes
+/// @param reports by the name of the node; empty for a node that does not respond
+/// @param differences how a node differs from the others, as [NodeStatuses#differences] says
 record Placement(
         CatalogueState all,
         List<ClusterNode> nodes,
@@ -31,7 +36,55 @@ record Placement(
         ToIntFunction<String> limit,
         ToIntFunction<String> format,
         UnaryOperator<String> zone,
-        Predicate<String> isDraining) {
+        Predicate<String> isDraining,
+        Function<String, Optional<NodeReport>> reports,
+        Function<String, List<String>> differences) {
+
+    /// For nodes that agree with each other, and say nothing about their disks.
+    Placement(
+            CatalogueState all,
+            List<ClusterNode> nodes,
+            Predicate<String> isUp,
+            ToIntFunction<String> limit,
+            ToIntFunction<String> format,
+            UnaryOperator<String> zone,
+            Predicate<String> isDraining) {
+        this(
+                all,
+                nodes,
+                isUp,
+                limit,
+                format,
+                zone,
+                isDraining,
+                _ -> Optional.empty(),
+                _ -> List.of());
+    }
+
+    /// This placement with the sizes of replicas and disks that the `detailed` reports have.
+    Placement by(Descriptions detailed) {
+        Predicate<String> hasReported = isUp.and(node -> detailed.report(node).isPresent());
+        return new Placement(
+                all,
+                nodes,
+                hasReported,
+                limit,
+                format,
+                zone,
+                isDraining,
+                detailed::report,
+                differences);
+    }
+
+    /// This placement once `partition` is stored.
+    Placement with(LogState partition) {
+        if (partition.equals(all.getLogsMap().get(partition.getName()))) {
+            return this;
+        }
+        CatalogueState after = all.toBuilder().putLogs(partition.getName(), partition).build();
+        return new Placement(
+                after, nodes, isUp, limit, format, zone, isDraining, reports, differences);
+    }
 
     /// Returns the new `partition` with its founders, which are its initial voters.
     LogState founded(LogState partition) {
@@ -48,7 +101,7 @@ record Placement(
         }
         LogState.Builder founded = partition.toBuilder();
         while (founded.getCopiesCount() < wanted) {
-            ClusterNode node = best(founded.build()).orElseThrow();
+            ClusterNode node = best(founded.build(), _ -> true).orElseThrow();
             founded.addCopies(
                             CopyState.newBuilder()
                                     .setNode(node.name())
@@ -102,11 +155,49 @@ record Placement(
     /// replica moves to another node. If none is free, a node keeps the replica that it was giving
     /// up. The replica is dropped if the cluster has become too small.
     LogState vacated(LogState partition, Predicate<String> isGone) {
+        return vacated(partition, isGone, (_, _) -> true);
+    }
+
+    /// Like [#vacated], for nodes that may only be down for long. A replica stays where it is
+    /// unless a node that is not draining can take it, and the partition is then in as many zones.
+    LogState replaced(LogState partition, Predicate<String> isLost) {
+        return vacated(
+                partition,
+                isLost,
+                (left, node) -> !isDraining.test(node) && zones(left, node) >= zones(partition));
+    }
+
+    /// Returns `partition` without its replica on `node`, which leaves the cluster. If that leaves
+    /// fewer than three, the replicas of former nodes go as well: the rest needs a majority.
+    LogState leftBy(LogState partition, String node) {
+        LogState after = vacated(partition, node::equals);
+        return Assignments.staying(after).size() < Assignments.staying(partition).size()
+                ? vacated(partition, name -> name.equals(node) || !isMember(name))
+                : after;
+    }
+
+    /// In how many zones the replicas of `partition` and the nodes `more` are. A node without a
+    /// zone counts as a zone of its own.
+    long zones(LogState partition, String... more) {
+        return Stream.concat(
+                        Assignments.staying(partition).stream().map(CopyState::getNode),
+                        Stream.of(more))
+                .map(node -> zone.apply(node).isEmpty() ? "node " + node : zone.apply(node))
+                .distinct()
+                .count();
+    }
+
+    private LogState vacated(
+            LogState partition, Predicate<String> isGone, BiPredicate<LogState, String> mayTake) {
         LogState after = partition;
         for (CopyState replica : Assignments.staying(partition)) {
             if (isGone.test(replica.getNode())) {
                 LogState left = left(after, replica.getNode());
-                Optional<String> target = successor(after, replica.getNode(), isGone.negate());
+                Optional<String> target =
+                        successor(
+                                after,
+                                replica.getNode(),
+                                isGone.negate().and(node -> mayTake.test(left, node)));
                 if (target.isPresent()) {
                     after = withReplica(left, target.get());
                 } else if (isEnough(left, isGone)) {
@@ -120,8 +211,7 @@ record Placement(
     // The node that takes over from `from`: a free one, or else one whose replica is leaving.
     private Optional<String> successor(
             LogState partition, String from, Predicate<String> isEligible) {
-        return firstUp(left(partition, from))
-                .filter(isEligible)
+        return firstUp(left(partition, from), isEligible)
                 .or(() -> leaving(partition).filter(isUp.and(isEligible)).findFirst());
     }
 
@@ -164,9 +254,9 @@ record Placement(
             return withBestLeader(left);
         }
         throw Rejection.failedPrecondition(
-                ("no other node is up and has room for a replica of '%s': add a node first, raise"
-                                + " max-log-copies, or shrink the cluster by stopping %s with"
-                                + " leave-on-stop")
+                ("no other node is up and has room for a replica of '%s': add a node first, free a"
+                     + " disk, raise max-log-copies, or shrink the cluster by stopping %s with"
+                     + " leave-on-stop")
                         .formatted(partition.getName(), from));
     }
 
@@ -241,6 +331,7 @@ record Placement(
         replicas.sort(
                 Comparator.comparing(CopyState::getIsLeaving)
                         .thenComparing(replica -> !isUp.test(replica.getNode()))
+                        .thenComparing(replica -> differs(replica.getNode()))
                         .thenComparingLong(
                                 replica -> otherPartitionsLedBy(replica.getNode(), partition)));
         return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
@@ -255,19 +346,37 @@ record Placement(
     }
 
     private Optional<String> firstUp(LogState partition) {
-        return best(partition).map(ClusterNode::name).filter(isUp);
+        return firstUp(partition, _ -> true);
+    }
+
+    private Optional<String> firstUp(LogState partition, Predicate<String> isEligible) {
+        return best(partition, isUp.and(isEligible).and(node -> fits(node, partition)))
+                .map(ClusterNode::name);
+    }
+
+    /// Whether the disk of `node` has room for a replica of `partition`.
+    boolean fits(String node, LogState partition) {
+        return new DiskRoom(reports).fits(node, partition, all);
+    }
+
+    boolean differs(String node) {
+        return !differences.apply(node).isEmpty();
     }
 
     // The node for the next replica of `partition`.
-    private Optional<ClusterNode> best(LogState partition) {
+    private Optional<ClusterNode> best(LogState partition, Predicate<String> isEligible) {
         Comparator<String> order =
                 Comparator.comparing((String node) -> !isUp.test(node))
                         .thenComparing(isDraining::test)
                         .thenComparingLong(node -> replicasInZoneOf(node, partition))
+                        .thenComparing(node -> !fits(node, partition))
+                        .thenComparing(this::differs)
                         .thenComparingLong(this::replicasOn)
                         .thenComparingLong(node -> replicasOfTopic(node, partition))
                         .thenComparingLong(node -> otherPartitionsLedBy(node, partition));
-        return withRoom(partition).min(Comparator.comparing(ClusterNode::name, order));
+        return withRoom(partition)
+                .filter(node -> isEligible.test(node.name()))
+                .min(Comparator.comparing(ClusterNode::name, order));
     }
 
     private long replicasInZoneOf(String node, LogState partition) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
@@ -37,11 +38,11 @@ final class Rebalance {
         this.partitions = reports.of(placement.all().getLogsMap().values());
         List<BalancePlan.Node> nodes = nodes().stream().map(this::node).toList();
         long remaining = nodes.stream().filter(node -> !without.contains(node.name())).count();
-        if (!without.isEmpty() && remaining < Assignments.REPLICATION_FACTOR) {
+        if (remaining < nodes.size() && remaining < Assignments.REPLICATION_FACTOR) {
             Advice.requireOtherNodes(placement.nodes());
             throw Rejection.failedPrecondition(
-                    "only %s of the nodes would remain, and a partition has three replicas: add a node first, or shrink the cluster with leave-on-stop"
-                            .formatted(remaining));
+                    "only %s of the nodes would remain, and a partition has three replicas: add a node first, or shrink the cluster with leave-on-stop%s"
+                            .formatted(remaining, drainingNote()));
         }
         this.plan =
                 BalancePlan.of(
@@ -57,10 +58,31 @@ final class Rebalance {
                 .forEach((partition, planned) -> {
                     if (planned.stream().anyMatch(without::contains)) {
                         throw Rejection.failedPrecondition(
-                                "the remaining nodes have no room for '%s': add a node, free their disks, or raise their max-log-copies"
-                                        .formatted(partition));
+                                "the remaining nodes have no room for '%s': add a node, free their disks, or raise their max-log-copies%s%s"
+                                        .formatted(partition, barredNote(), drainingNote()));
                     }
                 });
+    }
+
+    private String drainingNote() {
+        List<String> draining = nodes().stream().filter(placement.isDraining()).toList();
+        return draining.isEmpty()
+                ? ""
+                : "; ./proglog rebalance --cancel ends the draining of "
+                        + String.join(", ", draining);
+    }
+
+    private String barredNote() {
+        return nodes().stream()
+                .filter(node -> !differences(node).isEmpty())
+                .map(node ->
+                        "; %s gets no replicas: %s"
+                                .formatted(node, String.join("; ", differences(node))))
+                .collect(Collectors.joining());
+    }
+
+    private List<String> differences(String node) {
+        return without.contains(node) ? List.of() : placement.differences().apply(node);
     }
 
     // The names of the cluster's nodes, and of former nodes that still have a replica.
@@ -98,7 +120,11 @@ final class Rebalance {
                                                 - replicas(partition).report(name).getBytes()))
                         .sum();
         return new BalancePlan.Node(
-                name, zone, said.getMaxCopies(), said.getSpareBytes() - arriving);
+                name,
+                zone,
+                said.getMaxCopies(),
+                said.getSpareBytes() - arriving,
+                placement.differs(name));
     }
 
     private LogState state(String partition) {
@@ -237,6 +263,8 @@ final class Rebalance {
                 .setBytes(now.stream().mapToLong(LogInfo::getBytes).sum())
                 .setPlannedBytes(planned.stream().mapToLong(LogInfo::getBytes).sum())
                 .setLacksRoom(plan.lackingRoom().contains(node))
+                .setIsDraining(without.contains(node))
+                .addAllDifferences(differences(node))
                 .build();
     }
 

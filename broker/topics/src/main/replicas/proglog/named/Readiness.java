@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
@@ -24,6 +26,7 @@ import proglog.named.v1.LogState;
 final class Readiness {
 
     private static final Duration NEW_PARTITION = Duration.ofMinutes(1);
+    private static final Duration SIZES = Duration.ofSeconds(2);
     private static final int DETAILED = 5; // partitions in a problem; the others are counted
 
     private final ReplicaContext node;
@@ -31,7 +34,9 @@ final class Readiness {
     private final NodeStatuses reports;
     // Guarded by this. Groups in which the node had or was due a replica, or one has caught up.
     private final Set<String> reliedOn = new HashSet<>();
-    private boolean hasPassed; // guarded by this
+    private boolean hasPassed; // guarded by this, as the next two
+    private Descriptions sizes = new Descriptions(Map.of());
+    private Deadline sizesExpire = Deadline.after(Duration.ZERO);
     private volatile String note = "";
 
     Readiness(ReplicaContext node, Reconciler reconciler) {
@@ -132,8 +137,17 @@ final class Readiness {
                         && partition.getCopiesCount() < Assignments.REPLICATION_FACTOR
                         && node.placement(all).hasRoom(node.name(), partition)
                         && partition.getCopiesList().stream()
-                                .noneMatch(replica -> reports.isDown(replica.getNode()));
+                                .noneMatch(replica -> reports.isDown(replica.getNode()))
+                        && node.placement(all).by(sizes()).fits(node.name(), partition);
         return isDue ? Optional.of("it waits to get a replica") : Optional.empty();
+    }
+
+    private Descriptions sizes() {
+        if (sizesExpire.hasPassed()) {
+            sizes = new Descriptions(reports.askAll());
+            sizesExpire = Deadline.after(SIZES);
+        }
+        return sizes;
     }
 
     // A replica that is not a voter is itself a reason why its partition has no leader. It waits

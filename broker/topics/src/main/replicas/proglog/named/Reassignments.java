@@ -3,8 +3,6 @@ package proglog.named;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
@@ -18,50 +16,63 @@ import proglog.named.v1.LogState;
 /// partition's [VoterController] does the rest. Thread-safe.
 final class Reassignments {
 
+    /// The default of `replace-after`, which is longer than a reboot.
+    static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
+
     private static final Logger logger = LoggerFactory.getLogger(Reassignments.class);
-    private static final Duration DEPARTED = Duration.ofMinutes(5); // longer than a reboot
     private static final Duration LEAVE = Duration.ofSeconds(4);
     private static final Duration POLL_PERIOD = Duration.ofMillis(50);
+    private static final Duration WHILE_STUCK = Duration.ofSeconds(2);
 
     private final ReplicaContext node;
     private final NodeStatuses reports;
-    private final Duration departed;
+    private final Duration replaceAfter;
     private final AtomicBoolean isBusy = new AtomicBoolean();
+    // Both are written by the thread that has set isBusy.
+    private volatile Deadline pause = Deadline.after(Duration.ZERO);
+    private volatile List<String> stuck = List.of();
 
-    Reassignments(ReplicaContext node) {
-        this(node, DEPARTED);
-    }
-
-    /// @param departed how long a node that is not a voter may be silent before it is replaced
-    Reassignments(ReplicaContext node, Duration departed) {
+    /// @param replaceAfter how long a node that is not a voter may be silent before its replicas
+    ///   are replaced; zero means forever
+    Reassignments(ReplicaContext node, Duration replaceAfter) {
         this.node = node;
-        this.departed = departed;
+        this.replaceAfter = replaceAfter;
         this.reports = node.reports();
     }
 
-    /// On the leader of the default log, begins to top up the partitions that have too few
-    /// replicas, and to replace the replicas of nodes that have departed. It does not wait.
+    /// On the leader of the default log, begins the changes of a [Replacement]. It does not wait.
     void look(CatalogueState all) {
-        if (node.editor().cluster().leadership().isSelf()
-                && !changed(all, this::due).equals(all)
+        if (!node.editor().cluster().leadership().isSelf() || !pause.hasPassed()) {
+            return;
+        }
+        Replacement due = Replacement.of(node.placement(all), this::isLost);
+        if ((!due.after().equals(all) || !due.stuck().equals(stuck))
                 && isBusy.compareAndSet(false, true)) {
             Thread.ofVirtual().name("log-reassign").start(this::reassign);
         }
     }
 
-    private LogState due(Placement placement, LogState partition) {
-        Predicate<String> hasDeparted =
-                name -> reports.node(name).isEmpty() && reports.isSilentFor(name, departed);
-        LogState vacated = placement.vacated(partition, hasDeparted);
-        return vacated.equals(partition) || !reports.replicas(partition).hasLeader()
-                ? placement.toppedUp(partition)
-                : vacated;
+    private boolean isLost(String name) {
+        return !replaceAfter.isZero()
+                && reports.node(name).isEmpty()
+                && reports.isSilentFor(name, replaceAfter);
     }
 
+    // The detailed reports have the sizes, and show a node that has begun to stop.
     private void reassign() {
         try {
-            var _ = reports.askAll(); // a node may have begun to stop
-            var _ = edit(this::due, Deadline.never());
+            Descriptions detailed = new Descriptions(reports.askAll());
+            CatalogueState before = node.catalogue().state();
+            CatalogueState after =
+                    node.editor()
+                            .editTopic(
+                                    "replicas",
+                                    all -> replacement(all, detailed).after(),
+                                    Deadline.never());
+            warnOf(replacement(after, detailed).stuck());
+            if (after.getPlacement() == before.getPlacement()) {
+                pause = Deadline.after(WHILE_STUCK);
+            }
         } catch (CommitLogException failure) {
             logger.debug("the replicas were not reassigned", failure);
         } finally {
@@ -69,77 +80,83 @@ final class Reassignments {
         }
     }
 
-    private CatalogueState edit(
-            BiFunction<Placement, LogState, LogState> change, Deadline deadline) {
-        return node.editor().editTopic("replicas", all -> changed(all, change), deadline);
+    private Replacement replacement(CatalogueState all, Descriptions detailed) {
+        return Replacement.of(node.placement(all).by(detailed), this::isLost);
     }
 
-    // Each choice sees the choices before it.
-    private CatalogueState changed(
-            CatalogueState all, BiFunction<Placement, LogState, LogState> change) {
-        CatalogueState after = all;
-        for (LogState partition : all.getLogsMap().values()) {
-            LogState next = change.apply(node.placement(after), partition);
-            if (!next.equals(partition)) {
-                after = after.toBuilder().putLogs(partition.getName(), next).build();
-            }
+    private void warnOf(List<String> now) {
+        if (!stuck.containsAll(now)) {
+            logger.warn(
+                    "the lost replicas of {} are not replaced: no node that is up and not draining"
+                        + " has room for them in a zone that they lack. Start the lost node, add a"
+                        + " node, or accept fewer zones with ./proglog rebalance --without <node>",
+                    now);
         }
-        return after;
+        stuck = now;
     }
 
-    /// Gives up replicas of this node, which is stopping, if it will be removed from the voters of
-    /// the default log. Waits some seconds at most; a move that has begun continues without this
-    /// node.
-    ///
-    /// @param isForGood whether it gives up all, and not only those that a partition's majority
-    ///   needs
-    void leave(boolean isForGood) {
-        if (!node.catalogue().isInUse()
-                || (!isForGood && reports.nodes().size() <= Assignments.REPLICATION_FACTOR)) {
+    private void warnOfLostZones(CatalogueState before, CatalogueState after) {
+        Placement placement = node.placement(after);
+        List<String> narrowed =
+                after.getLogsMap().values().stream()
+                        .filter(now -> {
+                            LogState was = before.getLogsOrDefault(now.getName(), now);
+                            return placement.zones(now)
+                                    < Math.min(
+                                            placement.zones(was), Assignments.staying(now).size());
+                        })
+                        .map(LogState::getName)
+                        .toList();
+        if (!narrowed.isEmpty()) {
+            logger.warn(
+                    "{} are in fewer zones now, because no other node has room for them in this"
+                            + " node's zone; add a node there, and run ./proglog rebalance",
+                    narrowed);
+        }
+    }
+
+    /// Gives up all replicas of this node, which leaves the cluster. Waits some seconds at most; a
+    /// move that has begun continues without this node.
+    void leave() {
+        if (held().isEmpty()) {
             return;
         }
         Deadline deadline = Deadline.after(LEAVE);
-        var _ = reports.askAll();
-        Predicate<String> isGone =
-                name -> name.equals(node.name()) || (isForGood && reports.node(name).isEmpty());
-        BiFunction<Placement, LogState, LogState> change =
-                (placement, partition) ->
-                        isForGood || needsThisNode(partition)
-                                ? placement.vacated(partition, isGone)
-                                : partition;
-        CatalogueState all = node.catalogue().state();
-        if (changed(all, change).equals(all)) {
-            return;
-        }
+        Descriptions detailed = new Descriptions(reports.askAll());
+        CatalogueState before = node.catalogue().state();
         try {
-            var _ = edit(change, deadline);
-            if (!deadline.poll(POLL_PERIOD, () -> leaving().isEmpty())) {
+            warnOfLostZones(
+                    before,
+                    node.editor().editTopic("replicas", all -> left(all, detailed), deadline));
+            var _ = deadline.poll(POLL_PERIOD, () -> held().stream().noneMatch(this::isLeaving));
+            if (!held().isEmpty()) {
                 logger.warn(
                         "this node stops before it has handed over its replicas of {}; if a"
-                                + " partition is left without a leader, start the node again until"
-                                + " ./proglog log list shows no replica that leaves",
-                        leaving());
+                                + " partition is left without a leader, start the node again, and"
+                                + " empty it with ./proglog rebalance --without {}",
+                        held().stream().map(LogState::getName).toList(),
+                        node.name());
             }
         } catch (CommitLogException failure) {
             logger.warn("this node keeps its replicas: {}", failure.getMessage());
         }
     }
 
-    private boolean needsThisNode(LogState partition) {
-        long others =
-                reports.replicas(partition).inSync().stream()
-                        .filter(name -> !name.equals(node.name()))
-                        .count();
-        return 2 * others <= partition.getCopiesList().stream().filter(Assignments::votes).count();
+    private CatalogueState left(CatalogueState all, Descriptions detailed) {
+        Placement placement = node.placement(all).by(detailed);
+        for (LogState partition : all.getLogsMap().values()) {
+            placement = placement.with(placement.leftBy(partition, node.name()));
+        }
+        return placement.all();
     }
 
-    private List<String> leaving() {
+    private List<LogState> held() {
         return node.catalogue().state().getLogsMap().values().stream()
-                .filter(partition ->
-                        Assignments.on(partition, node.name())
-                                .filter(CopyState::getIsLeaving)
-                                .isPresent())
-                .map(LogState::getName)
+                .filter(partition -> Assignments.on(partition, node.name()).isPresent())
                 .toList();
+    }
+
+    private boolean isLeaving(LogState partition) {
+        return Assignments.on(partition, node.name()).filter(CopyState::getIsLeaving).isPresent();
     }
 }

@@ -39,6 +39,7 @@ final class Reconciler {
     private final Map<Long, ReplicaLifecycle> replicas =
             new ConcurrentHashMap<>(); // by the partition's id
     private final Reassignments reassignments;
+    private final Registration registration;
     private volatile boolean isCurrent; // only ever becomes true
     private volatile boolean isStopping; // the same
     private boolean isClosed; // guarded by this
@@ -50,10 +51,16 @@ final class Reconciler {
     private int skippedLooks;
 
     /// @param events has a permit for each event
-    Reconciler(ReplicaContext node, Semaphore events) {
+    /// @param replaceAfter the setting of that name
+    Reconciler(ReplicaContext node, Semaphore events, Duration replaceAfter) {
         this.node = node;
         this.events = events;
-        this.reassignments = new Reassignments(node);
+        this.reassignments = new Reassignments(node, replaceAfter);
+        this.registration = new Registration(node);
+    }
+
+    Registration registration() {
+        return registration;
     }
 
     /// The thread's main loop.
@@ -117,6 +124,7 @@ final class Reconciler {
         replicas.forEach(
                 (id, replica) -> replica.look(Optional.ofNullable(assigned.get(id)), leaderless));
         noteOrphans();
+        registration.look(all);
         reassignments.look(all);
         sweep(all);
     }
@@ -213,8 +221,8 @@ final class Reconciler {
         return report.build();
     }
 
-    /// Transfers the leadership of all partitions, and does not take it back. Then gives up
-    /// replicas, as [Reassignments#leave] says.
+    /// Transfers the leadership of all partitions, and does not take it back. The replicas stay,
+    /// unless the node leaves the cluster.
     void handOver(boolean isForGood) {
         isStopping = true;
         List<CompletableFuture<Void>> transfers = new ArrayList<>();
@@ -228,8 +236,8 @@ final class Reconciler {
         } catch (CommitLogException failure) {
             logger.warn("not all partitions have another leader yet: {}", failure.getMessage());
         }
-        if (isCurrent) {
-            reassignments.leave(isForGood);
+        if (isCurrent && isForGood) {
+            reassignments.leave();
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,7 +29,7 @@ import proglog.observability.Telemetry;
 /// @param config of the default log
 /// @param maxReplicas how many replicas the node may have
 /// @param zone of the node; empty if it has none
-/// @param isDraining whether a rebalance empties the node
+/// @param isDraining whether a rebalance empties the node, while the registry cannot say so
 /// @param disk how much room there is for appends
 /// @param admission rejects the appends beyond that
 /// @param backups serves the files of a replica to other nodes
@@ -89,6 +90,7 @@ record ReplicaContext(
     }
 
     Placement placement(CatalogueState all) {
+        Map<String, List<String>> differences = new ConcurrentHashMap<>();
         return new Placement(
                 all,
                 reports.nodes(),
@@ -96,7 +98,11 @@ record ReplicaContext(
                 node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxReplicas),
                 node -> reports.format(node).orElse(ClusterFormat.OWN),
                 reports::zone,
-                node -> reports.of(node).filter(NodeReport::getIsDraining).isPresent());
+                node ->
+                        NodeEntries.isDraining(all.getRegistry(), node)
+                                || reports.of(node).filter(NodeReport::getIsDraining).isPresent(),
+                reports::of,
+                node -> differences.computeIfAbsent(node, reports::differences));
     }
 
     /// Whether the node has no use for the other nodes' reports, and so does not poll them.

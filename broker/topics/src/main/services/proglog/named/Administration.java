@@ -137,9 +137,11 @@ final class Administration extends LogsGrpc.LogsImplBase {
         Calls.respond(
                 responses,
                 () -> {
-                    var _ = node.reports().askAll(); // the target may have joined a moment ago
+                    // The target may have joined a moment ago.
+                    Descriptions reports = Descriptions.ask(node.reports());
                     return change((all, partition) ->
                             node.placement(all)
+                                    .by(reports)
                                     .moved(partition, request.getFrom(), request.getTo()));
                 });
     }

@@ -1,16 +1,21 @@
 package proglog.named;
 
 import io.grpc.Context;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.grpc.LogService;
 import proglog.named.v1.BalancerGrpc;
+import proglog.named.v1.CancelRequest;
+import proglog.named.v1.CancelResponse;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.DrainRequest;
 import proglog.named.v1.LogState;
@@ -25,7 +30,8 @@ import proglog.security.Authorizer;
 import proglog.security.LogText;
 import proglog.security.Subject;
 
-/// The service `named.v1.Balancer`, which takes the steps that [Rebalance] decides. Thread-safe.
+/// The service `named.v1.Balancer`, which takes the steps that [Rebalance] and [Cancellation]
+/// decide. Thread-safe.
 final class BalancerService extends BalancerGrpc.BalancerImplBase {
 
     private static final Duration CALL = Duration.ofSeconds(2);
@@ -46,18 +52,22 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     }
 
     private RebalanceResponse rebalance(RebalanceRequest request, Deadline deadline) {
-        CatalogueState all = node.editor().current(deadline);
-        Subject caller = Subject.current().orElse(Administration.PLAINTEXT);
-        requirePermission(all, new CallerPermissions(rules, caller));
+        CatalogueState all = permitted(BalancerGrpc.getRebalanceMethod(), deadline);
+        if (request.hasCancellations() && request.getCancellations() != cancellations(all)) {
+            return RebalanceResponse.newBuilder().setIsCancelled(true).build();
+        }
         Descriptions reports = Descriptions.ask(node.reports());
         Placement placement = node.placement(all);
-        Set<String> without = without(request, placement, reports);
+        Set<String> named = named(request, placement, reports);
+        Set<String> without = new TreeSet<>(request.getWithoutList());
+        without.addAll(draining(placement));
         Rebalance rebalance = new Rebalance(placement, reports, without);
-        RebalanceResponse.Builder response = rebalance.describe();
+        RebalanceResponse.Builder response =
+                rebalance.describe().setCancellations(cancellations(all));
         if (request.getStep() == Step.STEP_PLAN) {
             return response.build();
         }
-        node.reports().nodes().forEach(one -> drain(one, without.contains(one.name()), reports));
+        drain(named, cancellations(all), reports, deadline);
         Optional<Move> move = rebalance.next(request.getMaxMoving());
         if (move.isPresent()) {
             CatalogueState after = store(all, List.of(rebalance.begun(move.get())), deadline);
@@ -71,48 +81,125 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         return response.build();
     }
 
+    @Override
+    public void cancel(CancelRequest request, StreamObserver<CancelResponse> responses) {
+        Calls.respond(responses, () -> cancel(LogService.deadline()));
+    }
+
+    // The count comes first, so that a running rebalance does not begin the undone moves again.
+    private CancelResponse cancel(Deadline deadline) {
+        CatalogueState before = permitted(BalancerGrpc.getCancelMethod(), deadline);
+        Descriptions reports = Descriptions.ask(node.reports());
+        Set<String> draining = draining(node.placement(before));
+        tell(draining, false, reports);
+        if (before.getPlacement() != 0 || before.getRegistry().getRevision() != 0) {
+            endDraining(cancellations(before) + 1, deadline);
+        }
+        CatalogueState moving = node.catalogue().state();
+        CatalogueState after =
+                node.editor()
+                        .editTopic(
+                                "replicas",
+                                all -> Cancellation.undone(node.placement(all).by(reports)),
+                                deadline);
+        return Cancellation.describe(moving, after, reports).addAllDrained(draining).build();
+    }
+
+    private void endDraining(long cancellations, Deadline deadline) {
+        if (node.registry().isWritable()) {
+            var _ =
+                    node.registry()
+                            .edit(
+                                    now ->
+                                            NodeEntries.withoutDraining(now).toBuilder()
+                                                    .setCancellations(
+                                                            Math.max(
+                                                                    cancellations,
+                                                                    now.getCancellations()))
+                                                    .build(),
+                                    deadline);
+        }
+    }
+
+    private static long cancellations(CatalogueState all) {
+        return all.getRegistry().getCancellations();
+    }
+
+    private CatalogueState permitted(MethodDescriptor<?, ?> method, Deadline deadline) {
+        CatalogueState all = node.editor().current(deadline);
+        Subject caller = Subject.current().orElse(Administration.PLAINTEXT);
+        requirePermission(all, new CallerPermissions(rules, caller), method);
+        return all;
+    }
+
     /// The port has checked the permission on `logs/*`.
-    static void requirePermission(CatalogueState all, CallerPermissions permissions) {
+    static void requirePermission(
+            CatalogueState all, CallerPermissions permissions, MethodDescriptor<?, ?> method) {
         if (all.containsLogs(PartitionNames.GROUPS)) {
             permissions.require(
                     PartitionNames.object(PartitionNames.GROUPS),
                     Action.MANAGE,
-                    BalancerGrpc.getRebalanceMethod().getFullMethodName());
+                    method.getFullMethodName());
         }
     }
 
-    // Two rebalances that empty different nodes would otherwise undo each other's moves.
-    private static Set<String> without(
+    // The nodes in the request that the cluster still has. A plan rejects any other name.
+    private static Set<String> named(
             RebalanceRequest request, Placement placement, Descriptions reports) {
         Set<String> nodes = reports.responses().keySet();
-        Set<String> without = new HashSet<>(request.getWithoutList());
+        Set<String> named = new TreeSet<>();
         for (String name : request.getWithoutList()) {
-            if (request.getStep() == Step.STEP_PLAN
-                    && !nodes.contains(name)
-                    && placement.replicasOn(name) == 0) {
+            if (nodes.contains(name) || placement.replicasOn(name) > 0) {
+                named.add(name);
+            } else if (request.getStep() == Step.STEP_PLAN) {
                 throw new IllegalArgumentException(
                         "the cluster has no node '%s', and no replica on it; the nodes are %s"
                                 .formatted(LogText.of(name), String.join(", ", nodes)));
             }
         }
-        if (request.getStep() == Step.STEP_NEXT) {
-            nodes.stream()
-                    .filter(name ->
-                            reports.report(name).filter(NodeReport::getIsDraining).isPresent())
-                    .forEach(without::add);
-        }
-        return without;
+        return named;
     }
 
-    private void drain(ClusterNode other, boolean isDraining, Descriptions reports) {
-        if (reports.report(other.name())
-                .filter(it -> it.getIsDraining() != isDraining)
-                .isPresent()) {
+    private static Set<String> draining(Placement placement) {
+        return new TreeSet<>(
+                Stream.concat(
+                                placement.nodes().stream().map(ClusterNode::name),
+                                placement.all().getRegistry().getNodesMap().keySet().stream())
+                        .filter(placement.isDraining())
+                        .toList());
+    }
+
+    private void drain(
+            Set<String> names, long cancellations, Descriptions reports, Deadline deadline) {
+        RegistryEditor registry = node.registry();
+        if (names.stream().allMatch(name -> NodeEntries.isDraining(registry.known(), name))) {
+            return;
+        }
+        if (registry.isWritable() && node.editor().cluster().commands().isPresent()) {
             var _ =
-                    NodesGrpc.newBlockingStub(node.editor().network().channel(other.raftAddress()))
-                            .withDeadlineAfter(CALL)
-                            .drain(DrainRequest.newBuilder().setIsDraining(isDraining).build());
-            var _ = node.reports().askAll(); // the other nodes learn it from their next poll
+                    registry.edit(
+                            now ->
+                                    now.getCancellations() == cancellations
+                                            ? NodeEntries.draining(now, names)
+                                            : now,
+                            deadline);
+        } else {
+            tell(names, true, reports);
+        }
+    }
+
+    // Until all nodes read the registry, a draining node keeps that fact in its memory.
+    private void tell(Collection<String> names, boolean isDraining, Descriptions reports) {
+        for (ClusterNode other : node.reports().nodes()) {
+            Optional<Boolean> said = reports.report(other.name()).map(NodeReport::getIsDraining);
+            if (names.contains(other.name()) && said.equals(Optional.of(!isDraining))) {
+                var _ =
+                        NodesGrpc.newBlockingStub(
+                                        node.editor().network().channel(other.raftAddress()))
+                                .withDeadlineAfter(CALL)
+                                .drain(DrainRequest.newBuilder().setIsDraining(isDraining).build());
+                var _ = node.reports().askAll(); // the other nodes learn it from their next poll
+            }
         }
     }
 
@@ -125,6 +212,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
                         "replicas",
                         now ->
                                 now.getPlacement() == seen.getPlacement()
+                                                && cancellations(now) == cancellations(seen)
                                         ? withUnchanged(now, partitions)
                                         : now,
                         deadline);

@@ -77,7 +77,10 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
                     LogsGrpc.getDeleteGroupMethod().getFullMethodName(),
                     ClusterGrpc.getWatchServersMethod().getFullMethodName());
 
-    private static final String REBALANCE = BalancerGrpc.getRebalanceMethod().getFullMethodName();
+    private static final Set<String> OF_THE_BALANCER =
+            Set.of(
+                    BalancerGrpc.getRebalanceMethod().getFullMethodName(),
+                    BalancerGrpc.getCancelMethod().getFullMethodName());
 
     private static Map.Entry<String, Method> ofCatalogue(String name, List<Action> actions) {
         return Map.entry(name, new Method(Optional.empty(), actions));
@@ -92,7 +95,7 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
         Map<String, List<Action>> actions = new HashMap<>();
         METHODS.forEach((name, method) ->
                 actions.put(LogsGrpc.SERVICE_NAME + "/" + name, method.actions()));
-        actions.put(REBALANCE, MANAGE);
+        OF_THE_BALANCER.forEach(method -> actions.put(method, MANAGE));
         return actions;
     }
 
@@ -100,7 +103,7 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
         if (FOR_EVERY_CLIENT.contains(method)) {
             return Authorizer.ANYTHING;
         }
-        if (method.equals(REBALANCE)) {
+        if (OF_THE_BALANCER.contains(method)) {
             return Authorizer.LOGS + "*";
         }
         String name =

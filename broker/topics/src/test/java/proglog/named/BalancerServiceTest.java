@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import proglog.LoggedLines;
+import proglog.named.v1.BalancerGrpc;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 import proglog.security.Action;
@@ -34,10 +35,12 @@ final class BalancerServiceTest {
                 CatalogueState.newBuilder()
                         .putLogs(PartitionNames.GROUPS, LogState.getDefaultInstance())
                         .build();
+        var method = BalancerGrpc.getRebalanceMethod();
         try (LoggedLines audit = LoggedLines.of("proglog.audit")) {
-            BalancerService.requirePermission(CatalogueState.getDefaultInstance(), permissions);
+            BalancerService.requirePermission(
+                    CatalogueState.getDefaultInstance(), permissions, method);
 
-            assertThatThrownBy(() -> BalancerService.requirePermission(all, permissions))
+            assertThatThrownBy(() -> BalancerService.requirePermission(all, permissions, method))
                     .hasMessage("PERMISSION_DENIED: mover is not permitted to manage groups/*");
             assertThat(audit.lines())
                     .containsOnlyOnce(

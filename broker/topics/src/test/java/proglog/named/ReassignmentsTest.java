@@ -59,10 +59,23 @@ final class ReassignmentsTest {
     }
 
     @Test
+    void replacesNothingWithoutADelayButStillTopsUp() {
+        LogState small = node.create(2, "a");
+        Reassignments reassignments = new Reassignments(node.context, Duration.ZERO);
+
+        ScriptedNode.await(() -> {
+            reassignments.look(node.catalogue.state());
+            return node.current(small).getCopiesCount() == 2;
+        });
+
+        assertThat(staying()).containsExactly("b", "dead");
+    }
+
+    @Test
     void keepsTheReplicaOfAPartitionThatHasNoLeader() {
         LogState led = node.create(2, "b", "dead");
         node.peerLeads(led, true);
-        Reassignments reassignments = new Reassignments(node.context, Duration.ZERO);
+        Reassignments reassignments = new Reassignments(node.context, Duration.ofNanos(1));
 
         ScriptedNode.await(() -> {
             reassignments.look(node.catalogue.state());

@@ -27,6 +27,7 @@ final class RebalanceTest {
     private final CatalogueState.Builder all = CatalogueState.newBuilder();
     private final Map<String, NodeReport.Builder> nodes = new TreeMap<>();
     private final Set<String> lagging = new HashSet<>();
+    private final Set<String> differing = new HashSet<>();
     private Map<String, String> zones = Map.of();
 
     RebalanceTest() {
@@ -72,25 +73,31 @@ final class RebalanceTest {
         return report.build();
     }
 
-    private Rebalance rebalance(String... without) {
+    private Descriptions reports() {
         Map<String, NodeStatuses.Response> responses = new TreeMap<>();
         nodes.keySet()
                 .forEach(node ->
                         responses.put(
                                 node,
                                 new NodeStatuses.Response(Optional.of(report(node)), Status.OK)));
-        Placement placement =
-                new Placement(
-                        all.build(),
-                        nodes.keySet().stream()
-                                .map(node -> new ClusterNode(node, "h:1", "h:2"))
-                                .toList(),
-                        nodes::containsKey,
-                        _ -> 9,
-                        _ -> ClusterFormat.OWN,
-                        node -> zones.getOrDefault(node, ""),
-                        _ -> false);
-        return new Rebalance(placement, new Descriptions(responses), Set.of(without));
+        return new Descriptions(responses);
+    }
+
+    private Placement placement() {
+        return new Placement(
+                all.build(),
+                nodes.keySet().stream().map(node -> new ClusterNode(node, "h:1", "h:2")).toList(),
+                nodes::containsKey,
+                _ -> 9,
+                _ -> ClusterFormat.OWN,
+                node -> zones.getOrDefault(node, ""),
+                _ -> false,
+                reports()::report,
+                node -> differing.contains(node) ? List.of("its ACL differs") : List.of());
+    }
+
+    private Rebalance rebalance(String... without) {
+        return new Rebalance(placement(), reports(), Set.of(without));
     }
 
     private Move begin(Rebalance rebalance, int maxMoving) {
@@ -181,6 +188,41 @@ final class RebalanceTest {
 
         assertThat(rebalance().describe().getLackingZonesList()).hasSize(3);
         assertThat(rebalance("d").describe().getLackingZonesList()).as("two zones").isEmpty();
+    }
+
+    @Test
+    void givesANodeThatDiffersNeitherReplicasNorLeaders() {
+        differing.addAll(List.of("c", "d"));
+
+        var plan = rebalance().describe();
+
+        assertThat(plan.getMovesList()).isEmpty();
+        assertThat(plan.getNodesList())
+                .map(node -> node.getPlannedLeaders())
+                .containsExactly(2, 2, 0, 0);
+        assertThat(plan.getNodesList()).noneMatch(node -> node.getLacksRoom());
+        assertThat(plan.getNodes(3).getDifferencesList()).containsExactly("its ACL differs");
+        assertThatThrownBy(() -> rebalance("a"))
+                .hasMessageContaining("d gets no replicas: its ACL differs");
+    }
+
+    @Test
+    void aCancellationUndoesAMoveUnlessItsOldReplicaIsNotInSync() {
+        Move undone = begin(rebalance(), 2);
+        Move needed = begin(rebalance(), 2);
+        assertThat(needed.getFrom()).isNotEqualTo(undone.getFrom());
+        lagging.add(needed.getFrom());
+
+        CatalogueState after = Cancellation.undone(placement());
+
+        var response = Cancellation.describe(all.build(), after, reports());
+        assertThat(response.getUndoneList()).containsExactly(undone);
+        assertThat(response.getMovingList()).containsExactly(needed.getLog());
+        assertThat(Assignments.staying(after.getLogsOrThrow(undone.getLog())))
+                .map(CopyState::getNode)
+                .containsExactlyInAnyOrder("a", "b", "c");
+        all.mergeFrom(after);
+        assertThat(Cancellation.undone(placement())).isEqualTo(after);
     }
 
     @Test

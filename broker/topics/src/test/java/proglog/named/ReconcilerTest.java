@@ -37,7 +37,7 @@ final class ReconcilerTest {
     @BeforeEach
     void create() {
         node = new ScriptedNode(network, directory);
-        reconciler = new Reconciler(node.context, node.events);
+        reconciler = new Reconciler(node.context, node.events, Reassignments.REPLACE_AFTER);
     }
 
     @AfterEach

@@ -139,6 +139,8 @@ final class ScriptedNode {
         ofPeer =
                 Optional.of(
                         NodeReport.newBuilder()
+                                .setFormat(ClusterFormat.OWN)
+                                .setMaxCopies(10)
                                 .putCopies(Assignments.group(partition), replica)
                                 .build());
         context.reports().poll();

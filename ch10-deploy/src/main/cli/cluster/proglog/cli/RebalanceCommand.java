@@ -3,13 +3,17 @@ package proglog.cli;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import proglog.CommitLogException;
 import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
 import proglog.StandardOutput;
 import proglog.agent.ByteSize;
 import proglog.agent.SettingType;
@@ -18,11 +22,12 @@ import proglog.grpc.Failures;
 import proglog.grpc.NotPermittedException;
 import proglog.grpc.WaitNotice;
 import proglog.named.v1.BalancerGrpc;
+import proglog.named.v1.CancelRequest;
 import proglog.named.v1.RebalanceRequest;
 import proglog.named.v1.RebalanceRequest.Step;
 import proglog.named.v1.RebalanceResponse;
 import proglog.named.v1.RebalanceResponse.Move;
-import proglog.named.v1.RebalanceResponse.Node;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `proglog rebalance`: shows the plan of a rebalance, and asks the cluster for step after step.
 @Command(
@@ -33,34 +38,61 @@ import proglog.named.v1.RebalanceResponse.Node;
                         + " the nodes, and each partition over the zones. --yes carries it out. A"
                         + " new replica is in sync before the old replica is deleted, and appends"
                         + " continue. If the command is interrupted, the current moves continue;"
-                        + " run it again for the rest.",
+                        + " run it again for the rest, or with --cancel.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the plan was shown; with --yes, the cluster is balanced",
+            "0:the plan was shown; with --yes, the cluster is balanced; with --cancel, it is"
+                    + " cancelled",
             "1:nothing was changed: a node is down, or too few nodes would remain",
             "2:wrong usage, no such node",
-            "3:the rebalance has begun and has stalled, or a node has no room for its share",
+            "3:the rebalance has stalled or was cancelled, or a node cannot take its share",
             "4:not permitted"
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog rebalance",
             "  ./proglog rebalance --yes --rate 20MiB",
-            "  ./proglog rebalance --without node-3 --yes"
+            "  ./proglog rebalance --without node-3 --yes",
+            "  ./proglog rebalance --cancel"
         })
 final class RebalanceCommand extends ClientCommand {
 
     private static final Duration CALL = Duration.ofSeconds(30);
     private static final Duration PERIOD = Duration.ofMillis(200);
 
-    @Option(names = "--yes", description = "Carry out the plan.")
+    enum Format {
+        TEXT,
+        JSON
+    }
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Carry out the plan.")
     private boolean isConfirmed;
+
+    @Option(
+            names = "--cancel",
+            description =
+                    "Stop a running rebalance, undo its moves where that is safe, and end the"
+                            + " draining of all nodes. Completed moves stay.")
+    private boolean cancels;
+
+    @Option(
+            names = {"--output", "--format"},
+            paramLabel = "text|json",
+            description = "Text, or one JSON object when the command ends. Default: text.")
+    private Format format = Format.TEXT;
+
+    @Option(names = "--json", description = "The same as --output json.")
+    private boolean asksForJson;
 
     @Option(
             names = "--without",
             paramLabel = "<node>",
             split = ",",
-            description = "Move all replicas off this node, which may be down; repeatable.")
+            description =
+                    "Move all replicas off this node, which may be down; repeatable. The node is"
+                            + " draining until --cancel.")
     private List<String> without = List.of();
 
     @Option(
@@ -86,8 +118,15 @@ final class RebalanceCommand extends ClientCommand {
                     "How long to wait for a node or a partition that has failed. Default: 2m.")
     private Duration timeout = Duration.ofMinutes(2);
 
+    private final ServerOptions server;
+
     RebalanceCommand(CommandContext context) {
-        super(context);
+        this(new ServerOptions(context));
+    }
+
+    private RebalanceCommand(ServerOptions server) {
+        super(server);
+        this.server = server;
     }
 
     @Override
@@ -101,96 +140,115 @@ final class RebalanceCommand extends ClientCommand {
             throw new IllegalArgumentException(
                     "--parallel is %s, must be 1 or more".formatted(parallel));
         }
-        RebalanceResponse plan = call(cluster, Step.STEP_PLAN, 0);
-        print(plan, ByteSize.parse(bytes));
-        StandardOutput.requireWritten(out());
-        if (isConfirmed) {
-            finish(carryOut(cluster, ByteSize.parse(bytes)));
-        } else if (left(plan) > 0) {
-            say("nothing was changed; --yes carries out the plan");
+        String address = server.target().address();
+        if (cancels) {
+            cancel(cluster, address);
         } else {
-            boolean isBalanced = new RebalanceWarnings(plan).shortfalls().isEmpty();
-            say(isBalanced ? "nothing to do" : "no move would help");
+            rebalance(cluster, address, ByteSize.parse(bytes));
         }
+        StandardOutput.requireWritten(out());
         return ExitCode.OK;
     }
 
-    private RebalanceResponse call(ClusterConnection cluster, Step step, int maxMoving) {
+    private boolean isJson() {
+        return asksForJson || format == Format.JSON;
+    }
+
+    private void cancel(ClusterConnection cluster, String address) throws IOException {
+        if (!without.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--cancel ends the draining of all nodes, and takes no --without; run rebalance"
+                            + " --without afterwards for a node that is still to be emptied");
+        }
+        RebalanceCancellation done =
+                new RebalanceCancellation(
+                        call(
+                                cluster,
+                                "cancel a rebalance",
+                                stub -> stub.cancel(CancelRequest.getDefaultInstance())));
+        done.await(cluster.cluster().logs(), timeout);
+        if (isJson()) {
+            out().println(done.json(address));
+        } else {
+            done.lines(server.description()).forEach(this::say);
+        }
+    }
+
+    private void rebalance(ClusterConnection cluster, String address, long bytesPerSecond)
+            throws IOException {
+        RebalanceRequest.Builder request = RebalanceRequest.newBuilder().addAllWithout(without);
+        RebalanceResponse first = step(cluster, request.setStep(Step.STEP_PLAN));
+        RebalancePlan plan = new RebalancePlan(first);
+        List<String> emptied =
+                Stream.concat(without.stream(), plan.draining().stream()).distinct().toList();
+        show(first, emptied, bytesPerSecond);
+        RebalanceResponse last = first;
+        if (isConfirmed) {
+            say("rebalancing " + server.description());
+            last =
+                    carryOut(
+                            cluster,
+                            request.setCancellations(first.getCancellations()),
+                            bytesPerSecond);
+        }
+        RebalanceWarnings warnings = new RebalanceWarnings(last);
+        boolean isDone = new RebalancePlan(last).left() == 0;
+        boolean isBalanced = isDone && warnings.shortfalls().isEmpty();
+        if (isJson()) {
+            ObjectNode json = plan.json(address);
+            warnings.all(emptied).forEach(json.putArray("warnings")::add);
+            out().println(json.put("carriedOut", isConfirmed).put("balanced", isBalanced));
+            out().flush();
+        }
+        if (isConfirmed) {
+            finish(warnings, emptied);
+        } else if (!isDone) {
+            say("nothing was changed; --yes carries out the plan");
+        } else {
+            say(isBalanced ? "nothing to do" : "no move would help");
+        }
+    }
+
+    private void show(RebalanceResponse plan, List<String> emptied, long bytesPerSecond)
+            throws IOException {
+        if (!isJson()) {
+            new RebalancePlan(plan).print(out());
+            if (plan.getMovesCount() > 0) {
+                say("throttle: %s/s on average".formatted(LogTables.size(bytesPerSecond)));
+            }
+            StandardOutput.requireWritten(out());
+        }
+        for (String node : emptied.stream().filter(name -> !without.contains(name)).toList()) {
+            note(
+                    "%s is draining, and gets no replicas; ./proglog rebalance --cancel ends that"
+                            .formatted(node));
+        }
+        new RebalanceWarnings(plan).all(emptied).forEach(this::note);
+    }
+
+    private RebalanceResponse step(ClusterConnection cluster, RebalanceRequest.Builder request) {
+        return call(cluster, "rebalance", stub -> stub.rebalance(request.build()));
+    }
+
+    private <T> T call(
+            ClusterConnection cluster,
+            String what,
+            Function<BalancerGrpc.BalancerBlockingStub, T> call) {
         try {
-            return BalancerGrpc.newBlockingStub(channel(cluster))
-                    .withDeadlineAfter(CALL)
-                    .rebalance(
-                            RebalanceRequest.newBuilder()
-                                    .setStep(step)
-                                    .addAllWithout(without)
-                                    .setMaxMoving(maxMoving)
-                                    .build());
+            return call.apply(
+                    BalancerGrpc.newBlockingStub(channel(cluster)).withDeadlineAfter(CALL));
         } catch (StatusRuntimeException failure) {
             throw failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? new LogUnavailableException(
-                            "the server cannot rebalance: upgrade all nodes first")
+                            "the server cannot %s: upgrade all nodes first".formatted(what))
                     : Failures.of(failure);
         }
     }
 
-    private void print(RebalanceResponse plan, long bytesPerSecond) {
-        Table nodes = new Table("node", "zone", "replicas", "leaders", "size");
-        for (Node node : plan.getNodesList()) {
-            nodes.add(
-                    List.of(
-                            node.getName(),
-                            node.getZone().isEmpty() ? "-" : node.getZone(),
-                            change(node.getReplicas(), node.getPlannedReplicas()),
-                            change(node.getLeaders(), node.getPlannedLeaders()),
-                            change(
-                                    LogTables.size(node.getBytes()),
-                                    LogTables.size(node.getPlannedBytes()))));
-        }
-        nodes.print(out());
-        if (plan.getMovesCount() > 0) {
-            Table moves = new Table("partition", "from", "to", "size");
-            for (Move move : plan.getMovesList()) {
-                moves.add(
-                        List.of(
-                                move.getLog(),
-                                move.getFrom(),
-                                move.getTo(),
-                                LogTables.size(move.getBytes())));
-            }
-            say("");
-            moves.print(out());
-        }
-        say("");
-        say(remainder(plan));
-        if (plan.getMovesCount() > 0) {
-            say("throttle: %s/s on average".formatted(LogTables.size(bytesPerSecond)));
-        }
-        RebalanceWarnings warnings = new RebalanceWarnings(plan);
-        warnings.shortfalls().forEach(this::note);
-        warnings.lostZone(without).ifPresent(this::note);
-    }
-
-    private static String change(Object before, Object after) {
-        return before.equals(after) ? before.toString() : before + " -> " + after;
-    }
-
-    private static String remainder(RebalanceResponse plan) {
-        return "replicas to move: %s (%s); moving: %s; leaders to change: %s"
-                .formatted(
-                        plan.getMovesCount(),
-                        LogTables.size(
-                                plan.getMovesList().stream().mapToLong(Move::getBytes).sum()),
-                        plan.getMovingCount(),
-                        plan.getLeaderChanges());
-    }
-
-    private static long left(RebalanceResponse plan) {
-        return 2L * plan.getMovesCount() + plan.getMovingCount() + plan.getLeaderChanges();
-    }
-
     // Returns the last plan, which is empty.
-    private RebalanceResponse carryOut(ClusterConnection cluster, long bytesPerSecond) {
-        Step step = Step.STEP_FIRST;
+    private RebalanceResponse carryOut(
+            ClusterConnection cluster, RebalanceRequest.Builder request, long bytesPerSecond) {
+        request.setStep(Step.STEP_FIRST);
         RebalanceThrottle throttle = new RebalanceThrottle(bytesPerSecond, System::nanoTime);
         RebalanceProgress progress = new RebalanceProgress(timeout);
         for (int begun = 0; ; ) {
@@ -198,16 +256,21 @@ final class RebalanceCommand extends ClientCommand {
             long asked = System.nanoTime();
             boolean isThrottled = throttle.isDelaying();
             try {
-                RebalanceResponse now = call(cluster, step, isThrottled ? 0 : parallel);
-                if (left(now) == 0) {
+                RebalanceResponse now =
+                        step(cluster, request.setMaxMoving(isThrottled ? 0 : parallel));
+                if (now.getIsCancelled()) {
+                    break;
+                }
+                RebalancePlan rest = new RebalancePlan(now);
+                if (rest.left() == 0) {
                     return now;
                 }
-                step = Step.STEP_NEXT;
-                progress.see(left(now), now.getLag(), now.hasBegun());
+                request.setStep(Step.STEP_NEXT);
+                progress.see(rest.left(), now.getLag(), now.hasBegun());
                 if (isThrottled) {
                     progress.throttled();
                 }
-                progress.explain(now.getObstacle(), remainder(now));
+                progress.explain(now.getObstacle(), rest.remainder());
                 if (now.hasBegun()) {
                     Move move = now.getBegun();
                     throttle.charge(move.getBytes());
@@ -231,21 +294,26 @@ final class RebalanceCommand extends ClientCommand {
             // Planning a large cluster takes a while, and must not keep a node busy.
             progress.pause(PERIOD.plusNanos(System.nanoTime() - asked));
         }
+        throw new OutcomeUnknownException(
+                "the rebalance was cancelled by ./proglog rebalance --cancel; completed moves"
+                        + " stay");
     }
 
-    private void finish(RebalanceResponse last) {
-        if (!without.isEmpty()) {
-            say("no replicas are left on " + String.join(", ", without));
+    private void finish(RebalanceWarnings warnings, List<String> emptied) {
+        if (!emptied.isEmpty()) {
+            say("no replicas are left on " + String.join(", ", emptied));
             say(
                     "to remove a node, stop it, and wait until ./proglog servers no longer lists it"
                             + " before you stop the next one");
         }
-        new RebalanceWarnings(last).requireBalanced();
+        warnings.requireBalanced();
         say("the cluster is balanced");
     }
 
+    // Standard output has nothing but the JSON, if that is asked for.
     private void say(String line) {
-        out().println(line);
-        out().flush();
+        PrintWriter text = isJson() ? err() : out();
+        text.println(line);
+        text.flush();
     }
 }

@@ -17,6 +17,13 @@ record RebalanceWarnings(RebalanceResponse plan) {
     List<String> shortfalls() {
         List<String> all = new ArrayList<>();
         for (Node node : plan.getNodesList()) {
+            if (node.getDifferencesCount() > 0) {
+                all.add(
+                        "%s gets no replicas and no leaders while it differs from the other nodes: %s"
+                                .formatted(
+                                        node.getName(),
+                                        String.join("; ", node.getDifferencesList())));
+            }
             if (node.getLacksRoom()) {
                 all.add(
                         "%s has no room for its share; free its disk, or raise its max-log-copies"
@@ -29,6 +36,11 @@ record RebalanceWarnings(RebalanceResponse plan) {
                             .formatted(plan.getLackingZonesCount(), plan.getLackingZones(0)));
         }
         return all;
+    }
+
+    /// The [#shortfalls], and the warning of [#lostZone].
+    List<String> all(List<String> without) {
+        return Stream.concat(shortfalls().stream(), lostZone(without).stream()).toList();
     }
 
     /// Fails if there are [#shortfalls].

@@ -1,0 +1,139 @@
+package proglog.named;
+
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.consensus.ClusterNode;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.Registry;
+
+/// Keeps the registry's entries of nodes: it stores the ids of new brokers, and drops the entries
+/// of nodes that have been gone for a day. Only a node with Kafka's port stores ids, so a cluster
+/// without that port writes none. Thread-safe.
+final class Registration {
+
+    private static final Logger logger = LoggerFactory.getLogger(Registration.class);
+    private static final Duration GONE = Duration.ofDays(1);
+    private static final Duration RESTART = Duration.ofMinutes(5);
+    private static final Duration FIRST_IDS = Duration.ofSeconds(2);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(10);
+
+    private final ReplicaContext node;
+    private final NodeStatuses reports;
+    private final Duration gone;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+    private volatile boolean hasId; // only ever becomes true
+
+    Registration(ReplicaContext node) {
+        this(node, GONE);
+    }
+
+    /// @param gone how long a node without a vote and without replicas keeps its entry
+    Registration(ReplicaContext node, Duration gone) {
+        this.node = node;
+        this.reports = node.reports();
+        this.gone = gone;
+    }
+
+    /// Begins to store what the registry of `all` lacks. It does not wait.
+    void look(CatalogueState all) {
+        if ((node.isDraining().get() || !wanted(all.getRegistry()).equals(all.getRegistry()))
+                && mayWrite(all)
+                && isBusy.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("log-register").start(this::register);
+        }
+    }
+
+    // In a large cluster, the last node of an earlier version is no voter while it restarts. The
+    // other nodes would derive other ids without it, and it could not return in that version.
+    private boolean mayWrite(CatalogueState all) {
+        return BrokerIds.areStored(all.getRegistry())
+                || (node.registry().isWritable()
+                        && Stream.concat(
+                                        NodeEntries.holders(all).stream(),
+                                        reports.zones().keySet().stream())
+                                .filter(name -> reports.node(name).isEmpty())
+                                .allMatch(name ->
+                                        reports.format(name).orElse(0) >= ClusterFormat.REGISTRY
+                                                || reports.isSilentFor(name, RESTART)));
+    }
+
+    private Registry wanted(Registry before) {
+        List<String> voters = voters();
+        Set<String> holders = NodeEntries.holders(node.catalogue().state());
+        List<String> departed =
+                before.getNodesMap().keySet().stream()
+                        .filter(name -> !voters.contains(name) && !holders.contains(name))
+                        .filter(name -> reports.isSilentFor(name, gone))
+                        .filter(_ -> node.editor().cluster().leadership().isSelf())
+                        .toList();
+        Registry kept = NodeEntries.without(before, departed);
+        return "".equals(node.kafkaAddress().get())
+                ? kept
+                : BrokerIds.assigned(kept, voters, holders);
+    }
+
+    private List<String> voters() {
+        return reports.nodes().stream().map(ClusterNode::name).toList();
+    }
+
+    // A draining that began during the upgrade is only in this node's memory so far.
+    private void register() {
+        try {
+            List<String> draining = node.isDraining().get() ? List.of(node.name()) : List.of();
+            var _ =
+                    node.registry()
+                            .edit(
+                                    before -> NodeEntries.draining(wanted(before), draining),
+                                    Deadline.never());
+            if (!draining.isEmpty()) {
+                node.isDraining().set(false);
+            }
+        } catch (CommitLogException | StatusRuntimeException failure) {
+            logger.debug("the nodes were not registered", failure);
+        } finally {
+            isBusy.set(false);
+        }
+    }
+
+    /// The id of the node `name`: the stored one, or else the one that would be stored now.
+    int id(String name) {
+        return BrokerIds.of(name, node.registry().known(), voters());
+    }
+
+    /// Whether clients may be told of the broker `name`. Once the cluster stores ids, a broker
+    /// stays hidden until it has one, because another new node could still take its number.
+    boolean isAnnounced(String name) {
+        Registry registry = node.registry().known();
+        return BrokerIds.isStored(registry, name) || !BrokerIds.areStored(registry);
+    }
+
+    /// Whether this node, whose catalogue is current, has its final id. Waits for that until
+    /// `deadline`. A cluster that cannot store its first ids now goes on with derived ones.
+    boolean awaitId(Deadline deadline) {
+        if (hasId || "".equals(node.kafkaAddress().get())) {
+            return true;
+        }
+        var _ =
+                deadline.atMost(FIRST_IDS)
+                        .poll(
+                                POLL_PERIOD,
+                                () -> BrokerIds.areStored(node.registry().known()) || isMixed());
+        if (deadline.poll(POLL_PERIOD, () -> isAnnounced(node.name()))) {
+            hasId = true;
+        }
+        return hasId;
+    }
+
+    private boolean isMixed() {
+        return reports.formats().values().stream()
+                .anyMatch(format -> format < ClusterFormat.REGISTRY);
+    }
+}
