@@ -132,6 +132,9 @@ serviceMonitor:
   interval: 15s
   labels: {}
 
+# A pod that a scale-down removes gives up its replicas. It may read the size of its StatefulSet for that, by a Role.
+leaveOnScaleDown: true
+
 serviceAccount:
   annotations: {}
 

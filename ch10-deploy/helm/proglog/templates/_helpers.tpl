@@ -127,6 +127,22 @@ acl-policy-file: {{ ternary "/etc/proglog/acl/policy.csv" "/opt/proglog/acl/poli
 {{- end }}
 {{- end }}
 
+{{/* Not empty unless it is turned off; the values of an earlier release do not have it. */}}
+{{- define "proglog.leavesOnScaleDown" -}}
+{{- if ne (toString .Values.leaveOnScaleDown) "false" }}true{{ end }}
+{{- end }}
+
+{{/* Kubernetes stops all surplus pods at once, and the others need a majority to remove them from the voters. */}}
+{{- define "proglog.requireMajority" -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "proglog.fullname" .) }}
+{{- $now := int (dig "spec" "replicas" 0 $set) }}
+{{- $runs := gt (int (dig "status" "readyReplicas" 0 $set)) 0 }}
+{{- $next := int .Values.replicaCount }}
+{{- if and $runs (gt (sub $now $next) 1) (le (mul 2 $next) $now) }}
+{{- fail (printf "%d of %d nodes are no majority, so the cluster would stop: lower replicaCount to %d first" $next $now (add1 (div $now 2))) }}
+{{- end }}
+{{- end }}
+
 {{- define "proglog.kafkaPort" -}}
 {{- if .Values.kafka.enabled }}
     - name: kafka

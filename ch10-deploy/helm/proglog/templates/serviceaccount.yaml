@@ -1,4 +1,4 @@
-# Nodes do not use the Kubernetes API, so their account has no permissions.
+# The account has no permissions but the one in role.yaml.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

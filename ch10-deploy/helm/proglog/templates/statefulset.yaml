@@ -1,3 +1,4 @@
+{{- if .Release.IsUpgrade }}{{ include "proglog.requireMajority" . }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -66,6 +67,10 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             {{- end }}
+            {{- if include "proglog.leavesOnScaleDown" . }}
+            - name: PROGLOG_SERVICE_ACCOUNT_DIR
+              value: /etc/proglog/account
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -130,6 +135,11 @@ spec:
               mountPath: /etc/proglog/users
               readOnly: true
             {{- end }}
+            {{- if include "proglog.leavesOnScaleDown" . }}
+            - name: account
+              mountPath: /etc/proglog/account
+              readOnly: true
+            {{- end }}
       volumes:
         - name: tmp
           emptyDir:
@@ -187,6 +197,21 @@ spec:
                     - {key: peer.pem, path: peer.pem}
                     - {key: peer-key.pem, path: peer-key.pem}
               {{- end }}
+        {{- if include "proglog.leavesOnScaleDown" . }}
+        - name: account
+          projected:
+            defaultMode: 0440
+            sources:
+              - serviceAccountToken:
+                  path: token
+              - configMap:
+                  name: kube-root-ca.crt
+                  items:
+                    - {key: ca.crt, path: ca.crt}
+              - downwardAPI:
+                  items:
+                    - {path: namespace, fieldRef: {fieldPath: metadata.namespace}}
+        {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
         {{- toYaml . | nindent 8 }}

@@ -82,8 +82,23 @@ final class ChartValuesTest {
                                 .filter(setting -> setting != Setting.ADVERTISE_KAFKA_ADDR)
                                 .filter(setting -> setting != Setting.KAFKA_PLAINTEXT)
                                 .filter(setting -> setting != Setting.ZONE)
+                                .filter(setting -> setting != Setting.SERVICE_ACCOUNT_DIR)
                                 .map(Setting::key)
                                 .toList());
+    }
+
+    @Test
+    void onlyAPodThatLeavesOnAScaleDownHasATokenAndARole() {
+        assertThat(Chart.in(scratch.resolve("on")).render().toString())
+                .contains(
+                        "PROGLOG_SERVICE_ACCOUNT_DIR", "serviceAccountToken", "statefulsets/scale");
+        assertThat(
+                        Chart.in(scratch.resolve("off"))
+                                .with("leaveOnScaleDown: false")
+                                .render()
+                                .toString())
+                .doesNotContain(
+                        "PROGLOG_SERVICE_ACCOUNT_DIR", "serviceAccountToken", "RoleBinding");
     }
 
     @Test

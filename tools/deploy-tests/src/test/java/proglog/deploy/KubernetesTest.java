@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -165,6 +166,64 @@ final class KubernetesTest {
                 .contains("does not bootstrap a cluster", "rejoined its cluster");
     }
 
+    /// Two pods stop at once, and have not been emptied. A restart before that moves no replica.
+    @Test
+    void aScaleDownLeavesEveryPartitionWithThreeReplicas() throws IOException {
+        release.upgrade("replicaCount=5");
+        release.awaitReady(5);
+        awaitVoters(5);
+        proglog("topic create shrunk --partitions 10");
+        proglog("produce --topic shrunk <<< kept");
+        List<String> placed = replicas("shrunk");
+        assertThat(placed)
+                .anyMatch(nodes -> nodes.contains("proglog-3") && nodes.contains("proglog-4"));
+        release.deletePods("proglog-4");
+        release.awaitReady(5);
+        assertThat(replicas("shrunk")).isEqualTo(placed);
+        assertThat(release.tryToUpgrade("replicaCount=2").said()).contains("are no majority");
+
+        release.upgrade("replicaCount=3");
+
+        release.awaitReady(3);
+        awaitVoters(3);
+        Waiting.until("three replicas in sync on the remaining pods")
+                .until(() -> {
+                    String rest = proglog("topic describe shrunk --output json");
+                    return !rest.contains("proglog-3")
+                            && !rest.contains("proglog-4")
+                            && !rest.contains("\"leader\":null");
+                });
+        assertThat(replicas("shrunk")).containsOnly("[\"proglog-0\",\"proglog-1\",\"proglog-2\"]");
+        assertThat(proglog("consume --topic shrunk")).contains("kept");
+        proglog("topic delete shrunk --yes");
+    }
+
+    // The nodes of each partition, as JSON.
+    private List<String> replicas(String topic) throws IOException {
+        return proglog("topic describe %s --output json".formatted(topic))
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .flatMap(line -> ChartReferences.items(Yaml.read(line).path("partitions")))
+                .map(partition -> partition.path("replicas").toString())
+                .toList();
+    }
+
+    // Runs a command against the release, in a JVM that knows the names of its pods.
+    private String proglog(String arguments) throws IOException {
+        Path hosts = PasswordClient.hosts(addresses(release.pods()), certificates.directory());
+        return kubernetes.run(
+                """
+                export JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=%s PROGLOG_CERTS=%s
+                PROGLOG_ADDR=proglog:///proglog-0.%s:8400 %s/proglog %s
+                """
+                        .formatted(
+                                hosts,
+                                certificates.directory(),
+                                DOMAIN,
+                                Repository.ROOT,
+                                arguments));
+    }
+
     @Test
     void oneNodeAtATimeIsDrained() {
         String drain =
@@ -233,10 +292,32 @@ final class KubernetesTest {
         assertThat(release.pods()).isEqualTo(pods);
     }
 
+    @Test
+    void aNewPodAcceptsAStoredUser() throws IOException {
+        release.upgrade("kafka.enabled=true");
+        release.awaitReady(3);
+        proglog("user add shipping <<< quill");
+
+        release.upgrade("replicaCount=4");
+
+        // The client begins with the first pod that it is given.
+        Map<String, String> newestFirst = addresses(release.awaitReady(4)).descendingMap();
+        assertThat(PasswordClient.run(newestFirst, certificates.directory(), "shipping", "quill"))
+                .contains("proglog-3." + DOMAIN + " is in ");
+        assertThat(PasswordClient.run(newestFirst, certificates.directory(), "shipping", "pen"))
+                .contains("SaslAuthenticationException");
+        release.upgrade("replicaCount=3");
+        awaitVoters(3);
+    }
+
     private String logIn(List<Pod> pods, String password) throws IOException {
-        Map<String, String> addresses = new TreeMap<>();
+        return PasswordClient.run(addresses(pods), certificates.directory(), "billing", password);
+    }
+
+    private static NavigableMap<String, String> addresses(List<Pod> pods) {
+        NavigableMap<String, String> addresses = new TreeMap<>();
         pods.forEach(pod -> addresses.put(pod.name() + "." + DOMAIN, pod.address()));
-        return PasswordClient.run(addresses, certificates.directory(), "billing", password);
+        return addresses;
     }
 
     @Test

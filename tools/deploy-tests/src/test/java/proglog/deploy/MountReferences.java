@@ -65,7 +65,11 @@ record MountReferences(ChartReferences references, ChartReferences.Pods pods) {
         }
         Set<String> files = new TreeSet<>();
         for (JsonNode source : volume.at("/projected/sources")) {
-            files.addAll(source(source.path("secret"), secrets(), missing));
+            // Kubernetes itself provides the other sources.
+            files.addAll(
+                    source.has("secret")
+                            ? source(source.path("secret"), secrets(), missing)
+                            : source.findValuesAsString("path"));
         }
         if (files.isEmpty()) {
             missing.add("volume %s holds nothing".formatted(volume.path("name").asString()));

@@ -21,12 +21,7 @@ final class PasswordClient {
     static String run(
             Map<String, String> addresses, Path certificates, String user, String password)
             throws IOException {
-        Path hosts =
-                Files.write(
-                        certificates.resolveSibling("hosts"),
-                        addresses.entrySet().stream()
-                                .map(host -> host.getValue() + " " + host.getKey())
-                                .toList());
+        Path hosts = hosts(addresses, certificates);
         List<String> command =
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -40,6 +35,15 @@ final class PasswordClient {
                         user,
                         password);
         return Program.tryToRun(command, Map.of()).said();
+    }
+
+    /// Writes a file for `jdk.net.hosts.file` beside `certificates`, and returns it.
+    static Path hosts(Map<String, String> addresses, Path certificates) throws IOException {
+        return Files.write(
+                certificates.resolveSibling("hosts"),
+                addresses.entrySet().stream()
+                        .map(host -> host.getValue() + " " + host.getKey())
+                        .toList());
     }
 
     /// The arguments are the bootstrap address, the CA's file, the user and the password.
