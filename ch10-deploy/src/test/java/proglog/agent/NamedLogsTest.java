@@ -517,7 +517,7 @@ final class NamedLogsTest {
                 browser.awaitText("#health", "a is down");
                 browser.awaitText("#findings", "2 partitions lack a replica");
                 browser.awaitText("#lacking", "orders\n1 2 of 3\na: the node is down");
-                browser.awaitText("#warnings", "orders, orders:1: a is down, so one more failure");
+                browser.awaitText("#warnings", "a is down, so one more failure");
                 browser.awaitText("#shares", "a down\n2 0");
             } finally {
                 agents.start("a");

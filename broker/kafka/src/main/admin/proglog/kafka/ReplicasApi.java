@@ -138,7 +138,8 @@ record ReplicasApi(Topics topics) {
         return response;
     }
 
-    /// Returns empty unless a replica of `partition` is joining or leaving.
+    /// Returns empty unless a replica of `partition` is leaving. A replica that joins on its own
+    /// makes up for a missing one, and Kafka's tools would not count it if it were listed here.
     static Optional<OngoingPartitionReassignment> reassignment(
             LogState partition, Brokers brokers) {
         var move = new OngoingPartitionReassignment();
@@ -152,8 +153,6 @@ record ReplicasApi(Topics topics) {
                 move.addingReplicas().add(broker);
             }
         }
-        return move.addingReplicas().isEmpty() && move.removingReplicas().isEmpty()
-                ? Optional.empty()
-                : Optional.of(move);
+        return move.removingReplicas().isEmpty() ? Optional.empty() : Optional.of(move);
     }
 }

@@ -19,6 +19,10 @@ final class ReplicasApiTest {
         assertThat(ReplicasApi.reassignment(partition.build(), brokers)).isEmpty();
 
         partition.addCopiesBuilder().setNode("node-2").setPhase(phase);
+        assertThat(ReplicasApi.reassignment(partition.build(), brokers))
+                .as("a replica that is rebuilt")
+                .isEmpty();
+
         partition
                 .addCopiesBuilder()
                 .setNode("node-3")
