@@ -195,10 +195,14 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
 
     // An operator expects nothing of a node that is being emptied.
     private List<String> usableNodes() {
-        return nodes.stream()
-                .filter(node ->
-                        replicas.reports().apply(node).filter(NodeReport::getIsDraining).isEmpty())
-                .toList();
+        return nodes.stream().filter(node -> !isDraining(node)).toList();
+    }
+
+    private boolean isDraining(String node) {
+        return replicas.reports()
+                .apply(node)
+                .filter(report -> report.getIsDraining() || report.getIsMarkedDraining())
+                .isPresent();
     }
 
     private String zone(String node) {

@@ -199,6 +199,8 @@ final class Reconciler {
                         .setZone(node.zone())
                         .putAllKnownZones(node.reports().zones())
                         .setIsDraining(node.isDraining().get())
+                        .setIsMarkedDraining(
+                                NodeEntries.isDraining(node.registry().known(), node.name()))
                         .setIsStopping(isStopping)
                         .setIsOpening(node.opening().hasQueuedThreads())
                         .setPlacement(node.catalogue().state().getPlacement())

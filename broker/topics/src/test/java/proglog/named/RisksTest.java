@@ -122,7 +122,7 @@ final class RisksTest {
         nodes("c");
         assertThat(risks().get(Reason.FEW_REPLICAS)).contains("2 of the 3 replicas");
 
-        change("c", report -> report.setIsDraining(true));
+        change("c", report -> report.setIsMarkedDraining(true));
         assertThat(risks()).isEmpty();
     }
 
