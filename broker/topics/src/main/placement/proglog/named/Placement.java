@@ -328,21 +328,8 @@ record Placement(
 
     private LogState withBestLeader(LogState partition) {
         List<CopyState> replicas = new ArrayList<>(partition.getCopiesList());
-        replicas.sort(
-                Comparator.comparing(CopyState::getIsLeaving)
-                        .thenComparing(replica -> !isUp.test(replica.getNode()))
-                        .thenComparing(replica -> differs(replica.getNode()))
-                        .thenComparingLong(
-                                replica -> otherPartitionsLedBy(replica.getNode(), partition)));
+        replicas.sort(new NodeRanking(this, partition).forLeader());
         return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
-    }
-
-    private long otherPartitionsLedBy(String node, LogState partition) {
-        return all.getLogsMap().values().stream()
-                .filter(other ->
-                        other.getId() != partition.getId()
-                                && other.getCopies(0).getNode().equals(node))
-                .count();
     }
 
     private Optional<String> firstUp(LogState partition) {
@@ -365,33 +352,10 @@ record Placement(
 
     // The node for the next replica of `partition`.
     private Optional<ClusterNode> best(LogState partition, Predicate<String> isEligible) {
-        Comparator<String> order =
-                Comparator.comparing((String node) -> !isUp.test(node))
-                        .thenComparing(isDraining::test)
-                        .thenComparingLong(node -> replicasInZoneOf(node, partition))
-                        .thenComparing(node -> !fits(node, partition))
-                        .thenComparing(this::differs)
-                        .thenComparingLong(this::replicasOn)
-                        .thenComparingLong(node -> replicasOfTopic(node, partition))
-                        .thenComparingLong(node -> otherPartitionsLedBy(node, partition));
+        Comparator<String> order = new NodeRanking(this, partition).forReplica();
         return withRoom(partition)
                 .filter(node -> isEligible.test(node.name()))
                 .min(Comparator.comparing(ClusterNode::name, order));
-    }
-
-    private long replicasInZoneOf(String node, LogState partition) {
-        String own = zone.apply(node);
-        return Assignments.staying(partition).stream()
-                .filter(replica -> !own.isEmpty() && own.equals(zone.apply(replica.getNode())))
-                .count();
-    }
-
-    private long replicasOfTopic(String node, LogState partition) {
-        return PartitionNames.partitions(
-                        PartitionNames.topic(partition.getName()), all.getLogsMap())
-                .stream()
-                .filter(other -> Assignments.on(other, node).isPresent())
-                .count();
     }
 
     private Stream<ClusterNode> withRoom(LogState partition) {

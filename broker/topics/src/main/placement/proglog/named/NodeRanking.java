@@ -1,0 +1,51 @@
+package proglog.named;
+
+import java.util.Comparator;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+
+/// Orders the nodes by how well they suit `partition`, the best first. Immutable.
+record NodeRanking(Placement placement, LogState partition) {
+
+    /// The order of the nodes' names for one more replica.
+    Comparator<String> forReplica() {
+        return Comparator.comparing((String node) -> !placement.isUp().test(node))
+                .thenComparing(placement.isDraining()::test)
+                .thenComparingLong(this::replicasInZoneOf)
+                .thenComparing(node -> !placement.fits(node, partition))
+                .thenComparing(placement::differs)
+                .thenComparingLong(placement::replicasOn)
+                .thenComparingLong(this::replicasOfTopic)
+                .thenComparingLong(this::otherPartitionsLedBy);
+    }
+
+    /// The order of the replicas as leaders.
+    Comparator<CopyState> forLeader() {
+        return Comparator.comparing(CopyState::getIsLeaving)
+                .thenComparing(replica -> !placement.isUp().test(replica.getNode()))
+                .thenComparing(replica -> placement.differs(replica.getNode()))
+                .thenComparingLong(replica -> otherPartitionsLedBy(replica.getNode()));
+    }
+
+    private long replicasInZoneOf(String node) {
+        String own = placement.zone().apply(node);
+        return Assignments.staying(partition).stream()
+                .map(replica -> placement.zone().apply(replica.getNode()))
+                .filter(zone -> !own.isEmpty() && own.equals(zone))
+                .count();
+    }
+
+    private long replicasOfTopic(String node) {
+        String topic = PartitionNames.topic(partition.getName());
+        return PartitionNames.partitions(topic, placement.all().getLogsMap()).stream()
+                .filter(other -> Assignments.on(other, node).isPresent())
+                .count();
+    }
+
+    private long otherPartitionsLedBy(String node) {
+        return placement.all().getLogsMap().values().stream()
+                .filter(other -> other.getId() != partition.getId())
+                .filter(other -> other.getCopies(0).getNode().equals(node))
+                .count();
+    }
+}
