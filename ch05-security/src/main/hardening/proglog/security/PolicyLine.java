@@ -32,6 +32,11 @@ record PolicyLine(AccessModel model, List<String> values) {
 
     /// The verdict on all fields but the subject.
     Verdict verdict() {
+        if (object().equals(Authorizer.ACCESS)) {
+            return field("p_act").equals(Action.MANAGE.policyName())
+                    ? new Verdict(true, Optional.empty())
+                    : warning("can never match: write manage as the action on " + object());
+        }
         PolicyLine allowing = with("p_sub", UNKNOWN_SUBJECT).with("p_eft", "allow");
         CasbinEngine engine = engine(allowing);
         // A line that Casbin's own patterns match must not keep a node from starting.
@@ -67,7 +72,7 @@ record PolicyLine(AccessModel model, List<String> values) {
     /// Whether its subject looks like a pattern, and the model takes it for a name.
     boolean hasLiteralStarInSubject() {
         String subject = field("p_sub");
-        if (!subject.contains("*")) {
+        if (!subject.contains("*") || subject.equals(PrincipalName.EVERYONE)) {
             return false;
         }
         CasbinEngine engine = engine(with("p_eft", "allow"));

@@ -29,6 +29,7 @@ final class PolicyParser {
     private final Set<String> named = new HashSet<>(); // in policies, and as members of roles
     private final Map<String, Integer> roles = new LinkedHashMap<>(); // with their line numbers
     private final Map<PolicyLine, PolicyLine.Verdict> verdicts = new HashMap<>(); // no subjects
+    private final Map<Integer, String> otherTypes = new LinkedHashMap<>(); // subjects, by line
     private final List<String> warnings = new ArrayList<>();
 
     private PolicyParser(Path file, AccessModel model) {
@@ -69,17 +70,38 @@ final class PolicyParser {
         String type = fields.getFirst();
         List<String> values = fields.subList(1, fields.size());
         checkFields(type, values, number);
+        int subject = type.equals("p") ? model.fieldsOf(type).indexOf("p_sub") : 0;
+        addUnderPlainName(type, values, subject, number);
         if (type.equals("p")) {
             checkEffect(new PolicyLine(model, values), number);
             named.addAll(values);
         } else {
             named.add(values.getFirst());
             roles.putIfAbsent(values.get(1), number);
-            if (values.getFirst().contains("*")) {
+            if (values.getFirst().contains("*")
+                    && !values.getFirst().equals(PrincipalName.EVERYONE)) {
                 warn(number, LITERAL_STAR);
             }
         }
         lines.add(PolicyCsv.line(type, values));
+    }
+
+    // The line also stays as it is, for a role or a certificate with that very name.
+    private void addUnderPlainName(String type, List<String> values, int subject, int number) {
+        String spelled = values.get(subject);
+        try {
+            List<String> plain = new ArrayList<>(values);
+            plain.set(subject, PrincipalName.of(spelled));
+            if (!plain.equals(values)) {
+                lines.add(PolicyCsv.line(type, plain));
+                named.add(plain.get(subject));
+            } else if (spelled.matches("(?i)(user|group):.*")
+                    && !spelled.equals(PrincipalName.EVERYONE)) {
+                otherTypes.put(number, spelled);
+            }
+        } catch (IllegalArgumentException unusable) {
+            warn(number, "can never match: " + unusable.getMessage());
+        }
     }
 
     private List<String> split(String line, PolicyCsv format, int number)
@@ -143,6 +165,14 @@ final class PolicyParser {
         if (lines.isEmpty()) {
             throw AccessListException.of(file, "no policies: no client could do anything");
         }
+        otherTypes.forEach((number, subject) -> {
+            if (!roles.containsKey(subject)) {
+                warn(
+                        number,
+                        "%s matches only a certificate with that very name: write User:<name>"
+                                .formatted(subject));
+            }
+        });
         for (Map.Entry<String, Integer> role : roles.entrySet()) {
             if (!named.contains(role.getKey())) {
                 throw AccessListException.at(

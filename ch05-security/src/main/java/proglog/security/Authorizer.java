@@ -21,8 +21,16 @@ public interface Authorizer {
     /// access if it may perform the action on [#EVERYTHING], or any action on any named log.
     String ANYTHING = "(any log)";
 
+    /// The ACL object for chapter 10's stored users and rules. No pattern matches it.
+    String ACCESS = "logs/cluster:access";
+
     /// Whether `subject` may perform `action` on `object`. The default is to deny.
     boolean permits(Subject subject, String object, Action action);
+
+    /// Whether a rule forbids the action, so that no other source of rules may allow it.
+    default boolean denies(Subject subject, String object, Action action) {
+        return false;
+    }
 
     /// A number that changes whenever the rules change.
     ///

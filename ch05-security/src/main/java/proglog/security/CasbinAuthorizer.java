@@ -64,6 +64,11 @@ public final class CasbinAuthorizer implements Authorizer, AutoCloseable {
     }
 
     @Override
+    public boolean denies(Subject subject, String object, Action action) {
+        return rules.current().deny(subject, object, action);
+    }
+
+    @Override
     public List<AclEntry> entries() {
         return rules.current().entries();
     }

@@ -13,10 +13,12 @@ import proglog.grpc.LogServer;
 public final class Security implements AutoCloseable {
 
     private final MutualTls tls;
-    private final CasbinAuthorizer rules;
+    private final CasbinAuthorizer files;
+    private final Authorizer rules;
 
-    private Security(MutualTls tls, CasbinAuthorizer rules) {
+    private Security(MutualTls tls, CasbinAuthorizer files, Authorizer rules) {
         this.tls = tls;
+        this.files = files;
         this.rules = rules;
     }
 
@@ -35,11 +37,16 @@ public final class Security implements AutoCloseable {
     public static Security open(TlsFiles files, Path model, Path policy) throws IOException {
         CasbinAuthorizer rules = CasbinAuthorizer.open(model, policy);
         try {
-            return new Security(MutualTls.open(files), rules);
+            return new Security(MutualTls.open(files), rules, rules);
         } catch (IOException failure) {
             rules.close();
             throw failure;
         }
+    }
+
+    /// The same TLS and files, where `wider` decides in place of [#rules].
+    public Security with(Authorizer wider) {
+        return new Security(tls, files, wider);
     }
 
     /// Adds TLS, authentication and authorization to `server`. Interceptors that were added before
@@ -53,7 +60,8 @@ public final class Security implements AutoCloseable {
     /// @param methods the methods of those services, and the actions that each needs; see
     ///   [Authorization#with]
     public LogServer.Builder guard(LogServer.Builder server, Map<String, List<Action>> methods) {
-        return server.credentials(tls.server())
+        return EarlyDenials.around(rules, server)
+                .credentials(tls.server())
                 .intercept(new Authentication())
                 .intercept(new Authorization(rules).with(methods));
     }
@@ -79,18 +87,18 @@ public final class Security implements AutoCloseable {
 
     /// Whether the ACL in effect matches its files; false after an invalid change.
     public boolean hasNewestRules() {
-        return rules.isNewest();
+        return files.isNewest();
     }
 
     /// Digests of the ACL in effect, by the names of its files, for comparing servers.
     public Map<String, String> digests() {
-        return rules.current().digests();
+        return files.current().digests();
     }
 
     /// Stops checking the files.
     @Override
     public void close() {
         tls.close();
-        rules.close();
+        files.close();
     }
 }

@@ -2,10 +2,14 @@ package proglog.security;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.casbin.jcasbin.main.Enforcer;
 import org.casbin.jcasbin.model.Model;
@@ -22,13 +26,26 @@ final class CasbinEngine {
     private final Enforcer enforcer;
     private final List<String> logs; // and groups: one for each name or pattern in the policy
 
-    private CasbinEngine(Enforcer enforcer) {
+    private final Set<String> administrators; // that a line for Authorizer.ACCESS names
+    private final String model;
+    private final List<String> policy;
+
+    private CasbinEngine(Enforcer enforcer, String model, List<String> policy) {
+        this.model = model;
+        this.policy = policy;
+        this.administrators =
+                PolicyEntries.of(enforcer.getModel(), line -> line.contains(Authorizer.ACCESS))
+                        .filter(one -> one.isAllowed() && one.object().equals(Authorizer.ACCESS))
+                        .filter(one -> one.action() == Action.MANAGE)
+                        .map(one -> one.subject().name())
+                        .collect(Collectors.toUnmodifiableSet());
         this.logs =
                 enforcer.getPolicy().stream()
                         .flatMap(List::stream)
                         .filter(field ->
                                 field.startsWith(Authorizer.LOGS)
                                         || field.startsWith(Authorizer.GROUPS))
+                        .filter(field -> !field.equals(Authorizer.ACCESS))
                         .map(pattern -> pattern.replace('*', 'x'))
                         .distinct()
                         .toList();
@@ -45,13 +62,44 @@ final class CasbinEngine {
                 new Enforcer(
                         Model.newModelFromString(model),
                         new FileAdapter(new ByteArrayInputStream(lines)),
-                        false));
+                        false),
+                model,
+                policy);
+    }
+
+    /// An engine that matches what the lines with the effect `deny` match; empty without any.
+    Optional<CasbinEngine> denials() {
+        int effect = PolicyEntries.fields(enforcer.getModel()).indexOf("p_eft");
+        List<String> lines = new ArrayList<>();
+        for (List<String> line : enforcer.getPolicy()) {
+            if (effect >= 0 && line.get(effect).equals("deny")) {
+                List<String> allowing = new ArrayList<>(line);
+                allowing.set(effect, "allow");
+                lines.add(PolicyCsv.line("p", allowing));
+            }
+        }
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        policy.stream().filter(line -> !line.startsWith("p,")).forEach(lines::add);
+        return Optional.of(over(model, lines));
+    }
+
+    boolean namesEveryone() {
+        return policy.stream().anyMatch(line -> line.contains('"' + PrincipalName.EVERYONE + '"'));
     }
 
     boolean permits(String subject, String object, Action action) {
         if (object.equals(Authorizer.ANYTHING)) {
             return permits(subject, Authorizer.EVERYTHING, action)
-                    || logs.stream().anyMatch(log -> permitsSomething(subject, log));
+                    || logs.stream().anyMatch(log -> permitsSomething(subject, log))
+                    || permits(subject, Authorizer.ACCESS, Action.MANAGE);
+        }
+        // Neither a pattern nor the matcher alone may grant this.
+        if (object.equals(Authorizer.ACCESS)) {
+            return action == Action.MANAGE
+                    && administrators.contains(subject)
+                    && matches(subject, object, action);
         }
         // An older model may match every object, which was harmless while there was only one.
         if (logs.isEmpty() && !object.equals(Authorizer.EVERYTHING) && object.contains("/")) {

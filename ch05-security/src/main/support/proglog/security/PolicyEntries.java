@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.casbin.jcasbin.model.Assertion;
 import org.casbin.jcasbin.model.Model;
@@ -18,11 +19,22 @@ final class PolicyEntries {
 
     /// The entries that the policy in `model` appears to have. The matcher may ignore some of them.
     static Stream<AclEntry> of(Model model) {
+        return of(model, line -> true);
+    }
+
+    /// The entries of those lines that `isWanted`.
+    static Stream<AclEntry> of(Model model, Predicate<List<String>> isWanted) {
         Assertion lines = definition(model, "p").orElseThrow();
         List<List<String>> roles = definition(model, "g").map(one -> one.policy).orElse(List.of());
         return lines.policy.stream()
+                .filter(isWanted)
                 .flatMap(line -> entries(List.of(lines.tokens), line, roles))
                 .distinct();
+    }
+
+    /// The names of the fields of a line `p`.
+    static List<String> fields(Model model) {
+        return List.of(definition(model, "p").orElseThrow().tokens);
     }
 
     private static Optional<Assertion> definition(Model model, String key) {

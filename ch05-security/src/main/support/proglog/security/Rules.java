@@ -2,8 +2,10 @@ package proglog.security;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +21,17 @@ final class Rules {
     private final long generation;
     private final CasbinEngine engine;
     private final Map<String, String> digests;
+    private final Optional<CasbinEngine> denials;
+    private final boolean namesEveryone;
     private final ConcurrentMap<Question, Boolean> answers = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Question, Boolean> denied = new ConcurrentHashMap<>();
 
     Rules(long generation, CasbinEngine engine) {
         this.generation = generation;
         this.engine = engine;
         this.digests = engine.digests();
+        this.denials = engine.denials();
+        this.namesEveryone = engine.namesEveryone();
     }
 
     private record Question(Subject subject, String object, Action action) {}
@@ -40,12 +47,43 @@ final class Rules {
     boolean permit(Subject subject, String object, Action action) {
         Question question = new Question(subject, object, action);
         Boolean known = answers.get(question);
-        return known != null ? known : ask(question);
+        return known != null ? known : ask(question, this::allows, answers).orElse(false);
+    }
+
+    /// Whether a line with the effect `deny` matches, and the model lets no other line override it.
+    boolean deny(Subject subject, String object, Action action) {
+        if (denials.isEmpty()) {
+            return false;
+        }
+        Question question = new Question(subject, object, action);
+        Boolean known = denied.get(question);
+        return (known != null ? known : ask(question, this::matchesDenial, denied).orElse(true))
+                && !permit(subject, object, action);
+    }
+
+    private boolean allows(Question asked) {
+        if (engine.permits(asked.subject.name(), asked.object, asked.action)) {
+            return !namesEveryone || !matchesDenial(PrincipalName.EVERYONE, asked);
+        }
+        return namesEveryone
+                && engine.permits(PrincipalName.EVERYONE, asked.object, asked.action)
+                && !matchesDenial(asked.subject.name(), asked);
+    }
+
+    private boolean matchesDenial(Question asked) {
+        return matchesDenial(asked.subject.name(), asked)
+                || (namesEveryone && matchesDenial(PrincipalName.EVERYONE, asked));
+    }
+
+    private boolean matchesDenial(String subject, Question asked) {
+        return denials.isPresent() && denials.get().matches(subject, asked.object, asked.action);
     }
 
     /// The policy's entries that take effect, each tested with an object that matches it.
     List<AclEntry> entries() {
         return engine.entries()
+                .filter(one ->
+                        PrincipalName.orSame(one.subject().name()).equals(one.subject().name()))
                 .filter(one ->
                         one.isAllowed()
                                 == permit(one.subject(), example(one.object()), one.action()))
@@ -56,22 +94,24 @@ final class Rules {
         return object.equals(Authorizer.EVERYTHING) ? object : object.replace("*", "_any_");
     }
 
-    private boolean ask(Question question) {
+    // Empty if the model fails.
+    private static Optional<Boolean> ask(
+            Question question, Predicate<Question> model, ConcurrentMap<Question, Boolean> cache) {
         boolean answer;
         try {
-            answer = engine.permits(question.subject.name(), question.object, question.action);
+            answer = model.test(question);
         } catch (RuntimeException failure) { // an expression in the model may throw anything
             logger.error(
                     "denied {}, because the Casbin model failed: {}",
                     question,
                     AccessModel.reason(failure));
-            return false;
+            return Optional.empty();
         }
-        if (answers.size() >= MAX_ANSWERS) {
-            answers.clear();
+        if (cache.size() >= MAX_ANSWERS) {
+            cache.clear();
         }
-        answers.put(question, answer);
-        return answer;
+        cache.put(question, answer);
+        return Optional.of(answer);
     }
 
     int cachedAnswers() {
