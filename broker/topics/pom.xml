@@ -146,6 +146,7 @@
             <id>source-directories</id>
             <configuration>
               <sources>
+                <source>src/main/access</source>
                 <source>src/main/services</source>
                 <source>src/main/replicas</source>
                 <source>src/main/placement</source>

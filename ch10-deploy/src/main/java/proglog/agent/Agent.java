@@ -79,21 +79,25 @@ public final class Agent implements AutoCloseable {
             throws IOException {
         new DataDirectory(config.data()).prepare();
         StartFailure.requireFree(config.rpcBind());
-        Security clients =
+        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter());
+        Security files =
                 parts.add(
                         Security.open(
                                 config.server(), config.access().model(), config.access().policy()),
                         Security::close);
+        Security clients = files.with(logs.access().beside(files.rules()));
         NodeWiring wiring = NodeWiring.open(parts, clients, config.peer(), config.telemetry());
         Telemetry telemetry = wiring.telemetry();
         Health health = wiring.health();
         FileMetrics.showAll(parts, telemetry.meter(), clients, wiring.peers());
-        AdminServer admin = parts.add(AdminPort.start(config, clients, wiring), AdminServer::close);
+        AdminServer admin =
+                parts.add(
+                        AdminPort.start(config, clients, wiring, logs.access()),
+                        AdminServer::close);
         if (config.probeBind().isPresent()) {
             parts.add(ProbePort.start(config.probeBind().get(), health), ProbePort::close);
         }
         Console console = AdminPort.console(config, settings, admin, telemetry);
-        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter());
         ReplicatedNode node =
                 wiring.join(config.node(), log -> List.of(console.service(log)), logs::around);
         Broker broker =

@@ -100,11 +100,12 @@ final class BackupService extends AgentImplBase {
         try {
             await(consensus.barrier());
             await(consensus.snapshot());
-            List<LogInfo> others = named.map(logs -> logs.list(request, caller)).orElse(List.of());
+            List<LogInfo> others;
             Path folder = Files.createTempDirectory(directory, FOLDER);
             int files;
             try {
                 var _ = new NodeFiles(directory).linkSnapshot(folder);
+                others = named.map(logs -> logs.list(request, caller)).orElse(List.of());
                 files = send(folder, responses);
             } finally {
                 DurableFiles.deleteDirectory(folder);

@@ -7,6 +7,7 @@ import proglog.consensus.node.NodeWiring;
 import proglog.console.Console;
 import proglog.console.SettingView;
 import proglog.http.Filter;
+import proglog.named.StoredAccess;
 import proglog.observability.AdminServer;
 import proglog.observability.Telemetry;
 import proglog.security.Security;
@@ -16,9 +17,13 @@ final class AdminPort {
 
     private AdminPort() {}
 
-    static AdminServer start(AgentConfig config, Security clients, NodeWiring wiring)
+    static AdminServer start(
+            AgentConfig config, Security clients, NodeWiring wiring, StoredAccess stored)
             throws IOException {
-        Filter gate = new LogGate(clients.rules(), config.admin().isOpen());
+        Filter gate =
+                new EarlyGate(
+                        new LogGate(clients.rules(), config.admin().isOpen()),
+                        () -> stored.known().isPresent());
         return AdminServer.start(
                         config.admin().bind(),
                         wiring.health(),

@@ -72,6 +72,7 @@ final class Broker {
                 logs.clusterService(),
                 topics,
                 logs.balancerService(rules),
+                logs.accessService(rules),
                 BackupService.open(log.consensus(), config.data())
                         .with(new NamedBackups(logs, rules)));
     }

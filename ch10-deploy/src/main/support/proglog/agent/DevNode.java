@@ -106,9 +106,10 @@ public final class DevNode {
             throws IOException {
         DevNode node = new DevNode(config, Telemetry.off(), parts);
         MutualTls peer = parts.add(MutualTls.open(config.peer()), MutualTls::close);
+        Security both = clients.with(node.logs.access().beside(clients.rules()));
         LogServer.Builder server =
-                clients.guard(LogServer.builder(), Broker.actions(), NamedLogs::object);
-        var _ = node.serve(peer, clients.rules(), server);
+                both.guard(LogServer.builder(), Broker.actions(), NamedLogs::object);
+        var _ = node.serve(peer, both.rules(), server);
         return node.logs.topics();
     }
 

@@ -64,8 +64,8 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         }
     }
 
-    /// The logs for a backup, whose snapshot of the default log is taken. Fails unless the caller
-    /// can and may have all of them.
+    /// The logs for a backup, whose snapshot of the default log is linked. Fails unless the caller
+    /// can and may have all of them, and the hashes in that snapshot.
     List<LogInfo> list(BackupRequest request, Optional<Subject> caller) {
         List<LogInfo> all = logs.isInUse() ? logs.list(Deadline.never()) : List.of();
         if (!all.isEmpty() && !request.getTakesNamedLogs()) {
@@ -83,6 +83,15 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                     .withDescription(
                             "%s is not permitted to consume every topic and group"
                                     .formatted(subject))
+                    .asRuntimeException();
+        }
+        if (logs.access().hasHashes()
+                && !rules.permits(subject, Authorizer.ACCESS, Action.MANAGE)) {
+            throw Status.PERMISSION_DENIED
+                    .withDescription(
+                            ("%1$s is not permitted to read the hashes of passwords, which a backup"
+                                 + " holds; to allow it: proglog acl add %1$s %2$s manage")
+                                    .formatted(subject, Authorizer.ACCESS))
                     .asRuntimeException();
         }
         return all;

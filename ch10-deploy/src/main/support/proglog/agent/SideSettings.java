@@ -72,7 +72,9 @@ final class SideSettings {
         if (isPlaintext) {
             logger.warn("users-file has no effect with kafka-plaintext: passwords need TLS");
         } else if (Files.notExists(file)) {
-            logger.warn("the users-file {} does not exist; passwords are off until it does", file);
+            logger.warn(
+                    "the users-file {} does not exist; until it does, only stored users can log in",
+                    file);
         }
         return file;
     }

@@ -506,8 +506,6 @@ final class KafkaPortTest {
                         new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
                         new ResourcePattern(ResourceType.GROUP, "shop-", PatternType.PREFIXED));
         assertFails(
-                admin.createAcls(found).all(), PolicyViolationException.class, "acl-policy-file");
-        assertFails(
                 admin.deleteAcls(List.of(filter)).all(),
                 PolicyViolationException.class,
                 "acl-policy-file");

@@ -1,95 +1,135 @@
 package proglog.kafka;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.CreateAclsResponseData.AclCreationResult;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.DeleteAclsResponse;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
-import proglog.security.AclEntry;
-import proglog.security.Authorizer;
+import proglog.named.ClusterAcl;
+import proglog.named.StoredAccess;
+import proglog.named.v1.Registry;
+import proglog.named.v1.RuleEntry;
 
-/// Shows this node's policy file as Kafka's ACL bindings, which clients cannot change.
-final class AclsApi {
+/// Lists, creates and deletes the stored rules as Kafka's ACL bindings. The list also has the rules
+/// of this node's policy file, which clients cannot change. Thread-safe.
+record AclsApi(StoredAccess stored) {
 
-    private static final String ANY = "*";
+    private static final ApiError OF_FILE =
+            new ApiError(
+                    Errors.POLICY_VIOLATION,
+                    "this binding comes from the acl-policy-file: remove its line from every node's"
+                            + " file");
 
-    private AclsApi() {}
-
-    static DescribeAclsResponseData describe(AclBindingFilter filter, Caller caller) {
+    DescribeAclsResponseData describe(AclBindingFilter filter, Caller caller) {
         caller.requireToInspect();
-        Authorizer rules = caller.rules().orElseThrow(AclsApi::disabled);
+        ClusterAcl acl = acl(caller);
+        var _ = stored.refresh();
         List<AclBinding> found =
-                rules.entries().stream()
-                        .flatMap(AclsApi::bindings)
+                Stream.concat(ofFile(acl), bindings(stored.known().orElseThrow()))
                         .filter(filter::matches)
+                        .distinct()
                         .toList();
         return new DescribeAclsResponseData()
                 .setResources(DescribeAclsResponse.aclsResources(found));
     }
 
-    /// The error for a request that creates or deletes bindings.
-    static ApiException readOnly(Caller caller) {
-        return caller.rules().isEmpty()
-                ? disabled()
-                : Errors.POLICY_VIOLATION.exception(
-                        "ACLs are read-only on this port: edit the acl-policy-file of every node,"
-                            + " which reloads it without a restart; a line looks like: p, billing,"
-                            + " logs/orders, consume");
+    static Stream<AclBinding> ofFile(ClusterAcl acl) {
+        return Stream.concat(
+                Bindings.of(acl.ofFile(true), AclPermissionType.ALLOW),
+                Bindings.of(acl.ofFile(false), AclPermissionType.DENY));
     }
 
-    private static ApiException disabled() {
-        return Errors.SECURITY_DISABLED.exception(
-                DevAdvice.choose(
-                        "proglog dev has no ACL; to try one, use a cluster of proglog up",
-                        "this port has no ACL, because kafka-plaintext is set; remove that setting"
-                                + " to enforce the acl-policy-file"));
+    private static Stream<AclBinding> bindings(Registry all) {
+        return Bindings.of(all.getRulesList(), AclPermissionType.ALLOW);
     }
 
-    private static Stream<AclBinding> bindings(AclEntry entry) {
-        return resource(entry.object()).stream()
-                .flatMap(resource ->
-                        Operations.of(resource.resourceType(), entry.action()).stream()
-                                .map(operation ->
-                                        new AclBinding(resource, access(entry, operation))));
-    }
-
-    private static AccessControlEntry access(AclEntry entry, AclOperation operation) {
-        return new AccessControlEntry(
-                "User:" + entry.subject().name(),
-                ANY,
-                operation,
-                entry.isAllowed() ? AclPermissionType.ALLOW : AclPermissionType.DENY);
-    }
-
-    private static Optional<ResourcePattern> resource(String object) {
-        if (object.equals(Authorizer.EVERYTHING)) {
-            return Optional.of(pattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME));
+    CreateAclsResponseData create(CreateAclsRequestData request, Caller caller) {
+        caller.requireToAlterCluster();
+        var _ = acl(caller);
+        List<RuleEntry> rules = new ArrayList<>();
+        List<ApiError> checks = new ArrayList<>();
+        for (var asked : request.creations()) {
+            checks.add(KafkaErrors.ofTopic(() -> rules.add(Bindings.exactRule(asked))));
         }
-        String name = object.substring(object.indexOf('/') + 1);
-        if (object.startsWith(Authorizer.LOGS)) {
-            return Optional.of(pattern(ResourceType.TOPIC, name));
+        ApiError storing =
+                KafkaErrors.ofTopic(() -> {
+                    var _ = stored.add(rules, caller.subject());
+                });
+        CreateAclsResponseData response = new CreateAclsResponseData();
+        for (ApiError check : checks) {
+            ApiError error = check.isFailure() ? check : storing;
+            response.results()
+                    .add(
+                            new AclCreationResult()
+                                    .setErrorCode(error.error().code())
+                                    .setErrorMessage(error.message()));
         }
-        return object.startsWith(Authorizer.GROUPS)
-                ? Optional.of(pattern(ResourceType.GROUP, name))
-                : Optional.empty();
+        return response;
     }
 
-    // Kafka has no pattern with a star inside, so such a name is shown as the policy spells it.
-    private static ResourcePattern pattern(ResourceType type, String name) {
-        int star = name.indexOf(ANY);
-        return star > 0 && star == name.length() - 1
-                ? new ResourcePattern(type, name.substring(0, star), PatternType.PREFIXED)
-                : new ResourcePattern(type, name, PatternType.LITERAL);
+    DeleteAclsResponseData delete(List<AclBindingFilter> filters, Caller caller) {
+        caller.requireToAlterCluster();
+        List<AclBinding> fixed = ofFile(acl(caller)).distinct().toList();
+        List<AclBinding> deleted = new ArrayList<>();
+        ApiError error =
+                KafkaErrors.ofTopic(() -> {
+                    List<AclBinding> found =
+                            bindings(stored.current())
+                                    .filter(one ->
+                                            filters.stream()
+                                                    .anyMatch(filter -> filter.matches(one)))
+                                    .toList();
+                    var _ =
+                            stored.remove(
+                                    found.stream().map(Bindings::rule).collect(Collectors.toSet()),
+                                    caller.subject());
+                    deleted.addAll(found);
+                });
+        DeleteAclsResponseData response = new DeleteAclsResponseData();
+        for (AclBindingFilter filter : filters) {
+            var result =
+                    new DeleteAclsFilterResult()
+                            .setErrorCode(error.error().code())
+                            .setErrorMessage(error.message());
+            if (error.isSuccess()) {
+                deleted.stream()
+                        .filter(one -> filter.matches(one) && !fixed.contains(one))
+                        .forEach(one ->
+                                result.matchingAcls()
+                                        .add(DeleteAclsResponse.matchingAcl(one, ApiError.NONE)));
+                fixed.stream()
+                        .filter(filter::matches)
+                        .forEach(one ->
+                                result.matchingAcls()
+                                        .add(DeleteAclsResponse.matchingAcl(one, OF_FILE)));
+            }
+            response.filterResults().add(result);
+        }
+        return response;
+    }
+
+    private static ClusterAcl acl(Caller caller) {
+        return caller.rules()
+                .map(ClusterAcl::of)
+                .orElseThrow(() ->
+                        Errors.SECURITY_DISABLED.exception(
+                                DevAdvice.choose(
+                                        "proglog dev has no ACL; to try one, use a cluster"
+                                                + " of proglog up",
+                                        "this port has no ACL, because kafka-plaintext is"
+                                                + " set; remove that setting to enforce the"
+                                                + " ACL")));
     }
 }

@@ -1,34 +1,59 @@
 package proglog.kafka;
 
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
 import proglog.named.Topics;
 
 /// Dispatches the requests that only admin tools send. Thread-safe.
-record AdminApis(ClusterApi cluster, ReplicasApi replicas, ProducersApi producers) {
+record AdminApis(
+        ClusterApi cluster,
+        ReplicasApi replicas,
+        ProducersApi producers,
+        AclsApi acls,
+        UsersApi users) {
 
     AdminApis(Topics topics, String clusterId) {
-        this(new ClusterApi(topics, clusterId), new ReplicasApi(topics), new ProducersApi(topics));
+        this(
+                new ClusterApi(topics, clusterId),
+                new ReplicasApi(topics),
+                new ProducersApi(topics),
+                new AclsApi(topics.access()),
+                new UsersApi(topics.access()));
     }
 
     ApiMessage response(AbstractRequest body, Caller caller) {
         return switch (body.data()) {
             case DescribeAclsRequestData _ ->
-                    AclsApi.describe(((DescribeAclsRequest) body).filter(), caller);
-            case CreateAclsRequestData _, DeleteAclsRequestData _ -> throw AclsApi.readOnly(caller);
+                    acls.describe(((DescribeAclsRequest) body).filter(), caller);
+            case CreateAclsRequestData asked -> acls.create(asked, caller);
+            case DeleteAclsRequestData _ ->
+                    acls.delete(((DeleteAclsRequest) body).filters(), caller);
+            case DescribeUserScramCredentialsRequestData asked -> users.describe(asked, caller);
+            case AlterUserScramCredentialsRequestData asked -> users.alter(asked, caller);
+            // kafka-configs asks for a user's quotas together with its credentials.
+            case DescribeClientQuotasRequestData _ ->
+                    new DescribeClientQuotasResponseData().setErrorMessage(null);
+            case AlterClientQuotasRequestData _ ->
+                    throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
             case DescribeClusterRequestData asked -> cluster.describe(asked, caller);
             case DescribeLogDirsRequestData asked -> cluster.logDirs(asked, caller);
             case DescribeQuorumRequestData asked -> cluster.quorum(asked, caller);

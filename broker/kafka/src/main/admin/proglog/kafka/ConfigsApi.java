@@ -21,6 +21,7 @@ import org.apache.kafka.common.requests.ApiError;
 import proglog.named.TopicSetting;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
+import proglog.named.v1.RuleEntry.Operation;
 
 /// Shows and changes a [TopicConfig], and shows the [BrokerConfig]. Thread-safe.
 ///
@@ -66,7 +67,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
         if (asked.resourceType() != TOPIC) {
             return;
         }
-        caller.requireToSee(asked.resourceName());
+        caller.requireOnTopic(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
         TopicsApi.requireName(asked.resourceName());
         KafkaErrors.requireCurrent(topics);
         topics.settings(KafkaErrors.partitions(topics, asked.resourceName()).getFirst()).stream()
@@ -160,7 +161,13 @@ record ConfigsApi(Topics topics, int autoCreated) {
                         "only the settings of a topic can be changed");
             }
             TopicsApi.requireName(resource.name());
-            LogState first = TopicsApi.managed(topics, resource.name(), caller).getFirst();
+            LogState first =
+                    TopicsApi.managed(
+                                    topics,
+                                    resource.name(),
+                                    caller,
+                                    Operation.OPERATION_ALTER_CONFIGS)
+                            .getFirst();
             topics.configure(
                     first, chosen -> change.accept(chosen, topics.settings(first)), onlyChecks);
         });

@@ -12,7 +12,7 @@ import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import proglog.Deadline;
 import proglog.named.Partition;
 import proglog.named.Topics;
-import proglog.security.Action;
+import proglog.named.v1.RuleEntry.Operation;
 
 /// Trims partitions, as Kafka Streams does with its repartition topics. Thread-safe.
 record DeleteRecordsApi(Topics topics) {
@@ -33,7 +33,7 @@ record DeleteRecordsApi(Topics topics) {
                                 .setLowWatermark(-1);
                 ApiError error =
                         KafkaErrors.ofPartition(() -> {
-                            caller.requireOnTopic(topic.name(), Action.MANAGE);
+                            caller.requireOnTopic(topic.name(), Operation.OPERATION_DELETE);
                             Partition partition =
                                     KafkaErrors.led(topics, topic.name(), asked.partitionIndex());
                             result.setLowWatermark(trim(partition, asked.offset(), deadline));

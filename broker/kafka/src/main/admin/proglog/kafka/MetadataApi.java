@@ -27,7 +27,7 @@ import proglog.grpc.RejectedException;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
-import proglog.security.Action;
+import proglog.named.v1.RuleEntry.Operation;
 
 /// Tells clients the brokers, the topics, and the leaders of partitions. Thread-safe.
 ///
@@ -152,7 +152,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     // Returns the error for the client; another client may have created the topic first. A client
     // that may not create it is told only that it is missing, for a consumer then waits for it.
     private Errors create(String topic, Caller caller) {
-        if (autoCreated == 0 || !caller.mayOnTopic(topic, Action.MANAGE)) {
+        if (autoCreated == 0 || !caller.mayOnTopic(topic, Operation.OPERATION_CREATE)) {
             String advice =
                     autoCreated == 0
                             ? DevAdvice.choose(

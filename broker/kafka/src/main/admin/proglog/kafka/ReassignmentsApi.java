@@ -17,7 +17,6 @@ import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
-import proglog.security.Action;
 
 /// Begins and cancels the moves of replicas that a client asks for. Thread-safe.
 record ReassignmentsApi(Topics topics) {
@@ -65,7 +64,7 @@ record ReassignmentsApi(Topics topics) {
     }
 
     private LogState managed(String topic, int index, Caller caller) {
-        caller.requireOnTopic(topic, Action.MANAGE);
+        caller.requireToMove(topic);
         return topics.partition(topic, index)
                 .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
     }

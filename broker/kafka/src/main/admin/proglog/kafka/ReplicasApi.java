@@ -19,7 +19,6 @@ import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
-import proglog.security.Action;
 
 /// Elects preferred leaders, and lists the replicas that are being moved. Thread-safe.
 record ReplicasApi(Topics topics) {
@@ -49,7 +48,7 @@ record ReplicasApi(Topics topics) {
                 var result = new ElectLeadersResponseData.PartitionResult().setPartitionId(index);
                 ApiError error =
                         KafkaErrors.ofTopic(() -> {
-                            caller.requireOnTopic(topic.getKey(), Action.MANAGE);
+                            caller.requireToMove(topic.getKey());
                             started.add(
                                     new Election(start(topic.getKey(), index, isUnclean), result));
                         });

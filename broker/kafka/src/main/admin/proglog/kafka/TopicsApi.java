@@ -26,7 +26,7 @@ import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
-import proglog.security.Action;
+import proglog.named.v1.RuleEntry.Operation;
 
 /// Creates, grows and deletes topics. Thread-safe.
 ///
@@ -44,7 +44,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
             CreatableTopicResult result = new CreatableTopicResult().setName(topic.name());
             ApiError error =
                     TopicConfig.attempt(() -> {
-                        caller.requireOnTopic(topic.name(), Action.MANAGE);
+                        caller.requireOnTopic(topic.name(), Operation.OPERATION_CREATE);
                         repeats.requireOnce(topic.name());
                         create(topic, request.validateOnly(), leaders, result);
                     });
@@ -167,7 +167,9 @@ record TopicsApi(Topics topics, int usualPartitions) {
             ApiError error =
                     TopicConfig.attempt(() -> {
                         repeats.requireOnce(topic.name());
-                        int before = managed(topics, topic.name(), caller).size();
+                        int before =
+                                managed(topics, topic.name(), caller, Operation.OPERATION_ALTER)
+                                        .size();
                         requireGrowth(before, topic.count());
                         var _ =
                                 add(
@@ -193,9 +195,9 @@ record TopicsApi(Topics topics, int usualPartitions) {
         return response;
     }
 
-    /// The present partitions of `topic`, which `caller` may manage.
-    static List<LogState> managed(Topics topics, String topic, Caller caller) {
-        caller.requireOnTopic(topic, Action.MANAGE);
+    /// The present partitions of `topic`, on which `caller` may perform `operation`.
+    static List<LogState> managed(Topics topics, String topic, Caller caller, Operation operation) {
+        caller.requireOnTopic(topic, operation);
         topics.refresh(Deadline.never());
         return KafkaErrors.partitions(topics, topic);
     }
@@ -230,7 +232,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
             throw Errors.INVALID_REQUEST.exception("give either the name of a topic or its id");
         }
         if (asked.name() != null) {
-            return managed(topics, asked.name(), caller);
+            return managed(topics, asked.name(), caller, Operation.OPERATION_DELETE);
         }
         topics.refresh(Deadline.never());
         List<LogState> partitions =
@@ -241,7 +243,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
                                 () -> Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id"));
         String name = partitions.getFirst().getName();
         try {
-            caller.requireOnTopic(name, Action.MANAGE);
+            caller.requireOnTopic(name, Operation.OPERATION_DELETE);
         } catch (TopicAuthorizationException denied) { // whose message names the topic
             throw caller.sees(name) ? denied : Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }

@@ -54,6 +54,7 @@ final class Apis implements RequestHandler {
             Set.of(
                     ApiKeys.METADATA,
                     ApiKeys.DESCRIBE_ACLS,
+                    ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ApiKeys.DESCRIBE_LOG_DIRS,
                     ApiKeys.DESCRIBE_PRODUCERS,
                     ApiKeys.LIST_PARTITION_REASSIGNMENTS,
@@ -212,7 +213,7 @@ final class Apis implements RequestHandler {
                     throw Errors.UNSUPPORTED_SASL_MECHANISM.exception(
                             DevAdvice.choose(
                                     "proglog dev has no log-in: set security.protocol=PLAINTEXT",
-                                    "SASL needs TLS and a users file, which proglog user add"
+                                    "SASL needs a port with TLS and a user, which proglog user add"
                                             + " creates"));
             case MetadataRequestData _ -> metadata.describe((MetadataRequest) body, caller);
             case FindCoordinatorRequestData asked -> metadata.findCoordinator(asked, caller);

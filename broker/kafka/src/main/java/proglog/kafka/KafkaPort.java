@@ -67,7 +67,9 @@ public final class KafkaPort implements AutoCloseable {
         this.logins =
                 config.usersFile().isEmpty() || config.isPlaintext()
                         ? Optional.empty()
-                        : Optional.of(Logins.open(config.usersFile().get(), meter, parts));
+                        : Optional.of(
+                                Logins.open(
+                                        config.usersFile().get(), topics.access(), meter, parts));
         this.apis =
                 new Apis(
                         topics,
@@ -100,7 +102,8 @@ public final class KafkaPort implements AutoCloseable {
     public static KafkaPort start(
             KafkaConfig config, Topics topics, Security security, Meter meter, String clusterId)
             throws IOException {
-        KafkaPort port = new KafkaPort(config, topics, Optional.of(security), meter, clusterId);
+        Security both = security.with(topics.access().beside(security.rules()));
+        KafkaPort port = new KafkaPort(config, topics, Optional.of(both), meter, clusterId);
         try {
             port.listen(topics, config.bind(), _ -> port.apis);
             return port;
@@ -202,7 +205,7 @@ public final class KafkaPort implements AutoCloseable {
     }
 
     private Optional<Logins> enabledLogins() {
-        return logins.filter(Logins::areEnabled);
+        return logins.filter(Logins::mayBeEnabled);
     }
 
     private ServedVersions served() {

@@ -44,6 +44,8 @@ final class Login extends ChannelInboundHandlerAdapter {
 
     private static final int START_BYTES = Integer.BYTES + Short.BYTES; // the length and the API
     private static final int MAX_API_VERSIONS = 3; // a client retries with an older version
+    private static final Duration LOADING_POLL_PERIOD = Duration.ofMillis(100);
+    private static final int LOADING_POLLS = 50;
 
     private final Logins logins;
     private final Client client;
@@ -58,6 +60,7 @@ final class Login extends ChannelInboundHandlerAdapter {
 
     private enum State {
         READING,
+        AWAITING_USERS,
         HASHING,
         DELAYING_SUCCESS,
         ENDED
@@ -113,6 +116,10 @@ final class Login extends ChannelInboundHandlerAdapter {
             unread.discardReadBytes().writeBytes(bytes);
         }
         bytes.release();
+        proceed();
+    }
+
+    private void proceed() {
         try {
             while (state == State.READING && step()) {
                 unread.discardReadBytes();
@@ -120,7 +127,7 @@ final class Login extends ChannelInboundHandlerAdapter {
         } catch (RuntimeException _) { // its message may quote a password
             fail("malformed request");
         }
-        boolean isWaiting = state == State.HASHING || state == State.DELAYING_SUCCESS;
+        boolean isWaiting = state != State.READING && state != State.ENDED;
         if (isWaiting && unread.readableBytes() > Limits.LOGIN_BYTES) {
             fail("too many bytes before the end of the log-in");
         }
@@ -134,8 +141,19 @@ final class Login extends ChannelInboundHandlerAdapter {
         int length = unread.getInt(0);
         boolean fits = length >= 0 && length <= Limits.LOGIN_BYTES;
         boolean isOfLogin = hasBareTokens || isOfLogin(unread.getShort(Integer.BYTES));
-        if (hasCertificate && exchange == null && !(fits && isOfLogin)) {
+        boolean isLoaded = logins.areLoaded();
+        boolean mayLogIn = !isLoaded || logins.areEnabled();
+        boolean needsUsers =
+                exchange == null
+                        && (!hasCertificate
+                                || unread.getShort(Integer.BYTES) == ApiKeys.SASL_HANDSHAKE.id);
+        if (needsUsers && !isLoaded) {
+            state = State.AWAITING_USERS;
+            awaitUsers(LOADING_POLLS);
+        } else if (hasCertificate && exchange == null && !(fits && isOfLogin && mayLogIn)) {
             handOver();
+        } else if (!mayLogIn) {
+            fail("the client has no certificate, and the cluster has no users");
         } else if (!isOfLogin) {
             fail("a request without a log-in; the client needs SASL_SSL or a certificate");
         } else if (!fits) {
@@ -150,6 +168,23 @@ final class Login extends ChannelInboundHandlerAdapter {
             return true;
         }
         return false;
+    }
+
+    // A client takes a failed log-in for final, but retries after a closed connection.
+    private void awaitUsers(int polls) {
+        if (state != State.AWAITING_USERS) {
+            return;
+        }
+        if (logins.areLoaded()) {
+            state = State.READING;
+            proceed();
+        } else if (polls == 0) {
+            state = State.ENDED;
+            client.cutOff(
+                    "this node has not caught up with a majority of the nodes since its start");
+        } else {
+            after(LOADING_POLL_PERIOD, () -> awaitUsers(polls - 1));
+        }
     }
 
     private boolean isOfLogin(short api) {
@@ -187,7 +222,7 @@ final class Login extends ChannelInboundHandlerAdapter {
         var response = new SaslHandshakeResponseData().setMechanisms(SaslExchange.MECHANISMS);
         Runnable respond = () -> send(request, response, request.version());
         if (SaslExchange.MECHANISMS.contains(mechanism)) {
-            exchange = new SaslExchange(mechanism, () -> logins.users().current().orElseThrow());
+            exchange = new SaslExchange(mechanism, () -> logins.users().accounts().orElseThrow());
             hasBareTokens = request.version() == 0;
             respond.run();
         } else {
@@ -243,14 +278,14 @@ final class Login extends ChannelInboundHandlerAdapter {
     }
 
     private void succeed(Success success, Optional<Request> request) {
-        User user = success.user();
-        if (!logins.admit(client, user)) {
+        String user = success.session().user();
+        if (!logins.admit(client, success.session())) {
             fail(
                     new Failure(Optional.of(user), "the user was changed meanwhile"),
                     () -> request.ifPresent(this::reject));
         } else if (client.takeSlot(slots)) {
             client.slot().use(client.principal());
-            client.channel().attr(Caller.USER).set(new Subject(user.name()));
+            client.channel().attr(Caller.USER).set(new Subject(user));
             send(success.token(), request);
             handOver();
         } else {

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import proglog.HostPort;
 import proglog.LogThrottle;
 import proglog.grpc.Parts;
+import proglog.named.StoredAccess;
 
 /// What the log-ins of a port share: the users, the threads that hash passwords, the hosts that may
 /// be guessing, the audit log and the metrics. Thread-safe.
@@ -48,11 +49,13 @@ final class Logins {
         this.nanoTime = nanoTime;
     }
 
-    /// Serves the users in `file`, which may appear later, until `parts` are closed.
-    static Logins open(Path file, Meter meter, Parts parts) throws IOException {
+    /// Serves the `stored` users and those in `file`, which may appear later, until `parts` are
+    /// closed.
+    static Logins open(Path file, StoredAccess stored, Meter meter, Parts parts)
+            throws IOException {
         Logins logins =
                 new Logins(
-                        parts.add(Users.open(file), Users::close),
+                        parts.add(Users.open(file, stored::known), Users::close),
                         parts.add(
                                 Executors.newFixedThreadPool(
                                         Limits.HASHING_THREADS,
@@ -60,6 +63,7 @@ final class Logins {
                                 ExecutorService::shutdownNow),
                         LoggerFactory.getLogger("proglog.audit")::info,
                         System::nanoTime);
+        stored.useUsersFile(logins.users::ofFile);
         logins.show(meter, parts);
         return logins;
     }
@@ -86,9 +90,20 @@ final class Logins {
                 gauge -> gauge.close());
     }
 
-    /// Whether there is a users file. Once true, it stays true.
+    /// Whether there is a users file, or the cluster has stored a user. Once true, it stays true.
     boolean areEnabled() {
-        return users.current().isPresent();
+        return users.current().isPresent()
+                || users.accounts().filter(Accounts::areEnabled).isPresent();
+    }
+
+    /// Whether passwords are enabled, or the node cannot know yet.
+    boolean mayBeEnabled() {
+        return !areLoaded() || areEnabled();
+    }
+
+    /// Whether the node knows the stored users. Once true, it stays true.
+    boolean areLoaded() {
+        return users.accounts().isPresent();
     }
 
     Users users() {
@@ -157,9 +172,9 @@ final class Logins {
         }
     }
 
-    /// Completes a log-in, unless `user` has been changed or deleted meanwhile.
-    boolean admit(Client client, User user) {
-        boolean isAdmitted = users.admit(client, user);
+    /// Completes a log-in, unless its user has been changed or deleted meanwhile.
+    boolean admit(Client client, Accounts.Session session) {
+        boolean isAdmitted = users.admit(client, session);
         succeeded.add(isAdmitted ? 1 : 0);
         return isAdmitted;
     }

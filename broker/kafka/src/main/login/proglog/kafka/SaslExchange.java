@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslException;
-import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
@@ -16,6 +16,8 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirs
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFinalMessage;
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.jspecify.annotations.Nullable;
+import proglog.kafka.Accounts.Session;
+import proglog.named.v1.Credential;
 
 /// The server's side of one SASL exchange: PLAIN (RFC 4616) or SCRAM (RFC 5802). An unknown user
 /// gets the same messages and the same work as a wrong password. For one thread at a time.
@@ -33,7 +35,7 @@ final class SaslExchange {
     private static final Failure MALFORMED = new Failure(Optional.empty(), "malformed token");
 
     private final String mechanism;
-    private final Supplier<UsersFile> users;
+    private final Supplier<Accounts> users;
     private @Nullable Begun begun; // between SCRAM's two steps
 
     /// What a client's token leads to.
@@ -43,18 +45,22 @@ final class SaslExchange {
     record Challenge(byte[] token) implements Outcome {}
 
     @SuppressWarnings("ArrayRecordComponent") // likewise
-    record Success(User user, byte[] token) implements Outcome {}
+    record Success(Session session, byte[] token) implements Outcome {}
 
     /// It has no text of the client's, who may have sent the password in any field.
     ///
     /// @param user empty unless the user exists
     /// @param reason for the audit log, never for the client
-    record Failure(Optional<User> user, String reason) implements Outcome {}
+    record Failure(Optional<String> user, String reason) implements Outcome {}
 
-    private record Begun(User user, ClientFirstMessage client, ServerFirstMessage server) {}
+    private record Begun(
+            String user,
+            Map<Long, Credential> credentials,
+            ClientFirstMessage client,
+            ServerFirstMessage server) {}
 
     /// @param mechanism one of [#MECHANISMS]
-    SaslExchange(String mechanism, Supplier<UsersFile> users) {
+    SaslExchange(String mechanism, Supplier<Accounts> users) {
         this.mechanism = mechanism;
         this.users = users;
     }
@@ -78,7 +84,7 @@ final class SaslExchange {
                     try {
                         return begun == null
                                 ? challenge(kind, scram, new ClientFirstMessage(token))
-                                : verify(kind, scram, begun, new ClientFinalMessage(token));
+                                : verify(scram, begun, new ClientFinalMessage(token));
                     } catch (SaslException | RuntimeException _) { // its message quotes the token
                         return MALFORMED;
                     }
@@ -89,51 +95,79 @@ final class SaslExchange {
         if (fields.length != 3 || fields[2].isEmpty()) {
             return MALFORMED;
         }
-        User user = users.get().userOrDecoy(fields[1]);
-        return verdict(user, fields[0], user.hasPassword(fields[2]), new byte[0]);
+        Accounts now = users.get();
+        for (ScramMechanism kind : User.MECHANISMS) {
+            Map<Long, Credential> credentials = now.credentials(fields[1], kind);
+            Credential salted = credentials.values().iterator().next();
+            byte[] key =
+                    User.hash(
+                            kind,
+                            scram ->
+                                    scram.storedKey(
+                                            scram.clientKey(
+                                                    scram.saltedPassword(
+                                                            fields[2],
+                                                            salted.getSalt().toByteArray(),
+                                                            salted.getIterations()))));
+            for (Map.Entry<Long, Credential> one : credentials.entrySet()) {
+                if (MessageDigest.isEqual(key, one.getValue().getStoredKey().toByteArray())) {
+                    return proved(new Session(fields[1], one.getKey()), fields[0], new byte[0]);
+                }
+            }
+        }
+        return unproved(fields[1]);
     }
 
     private Outcome challenge(ScramMechanism kind, ScramFormatter scram, ClientFirstMessage first) {
-        User user = users.get().userOrDecoy(ScramFormatter.username(first.saslName()));
-        ScramCredential stored = user.credential(kind);
+        String user = ScramFormatter.username(first.saslName());
+        Map<Long, Credential> credentials = users.get().credentials(user, kind);
+        Credential salted = credentials.values().iterator().next();
         var challenge =
                 new ServerFirstMessage(
                         first.nonce(),
                         scram.secureRandomString(),
-                        stored.salt(),
-                        stored.iterations());
-        begun = new Begun(user, first, challenge);
+                        salted.getSalt().toByteArray(),
+                        salted.getIterations());
+        begun = new Begun(user, credentials, first, challenge);
         return new Challenge(challenge.toBytes());
     }
 
-    private Outcome verify(
-            ScramMechanism kind, ScramFormatter scram, Begun first, ClientFinalMessage last)
+    private Outcome verify(ScramFormatter scram, Begun first, ClientFinalMessage last)
             throws GeneralSecurityException {
         String nonce = first.server().nonce();
         if (!List.of(nonce, first.client().nonce() + nonce).contains(last.nonce())) {
             return MALFORMED;
         }
-        ScramCredential stored = first.user().credential(kind);
-        byte[] ofClient =
-                scram.clientSignature(stored.storedKey(), first.client(), first.server(), last);
-        byte[] ofServer =
-                scram.serverSignature(stored.serverKey(), first.client(), first.server(), last);
-        return verdict(
-                first.user(),
-                first.client().authorizationId(),
-                MessageDigest.isEqual(scram.storedKey(ofClient, last.proof()), stored.storedKey()),
-                new ServerFinalMessage(null, ofServer).toBytes());
+        for (Map.Entry<Long, Credential> one : first.credentials().entrySet()) {
+            byte[] storedKey = one.getValue().getStoredKey().toByteArray();
+            byte[] serverKey = one.getValue().getServerKey().toByteArray();
+            byte[] ofClient =
+                    scram.clientSignature(storedKey, first.client(), first.server(), last);
+            byte[] ofServer =
+                    scram.serverSignature(serverKey, first.client(), first.server(), last);
+            if (MessageDigest.isEqual(scram.storedKey(ofClient, last.proof()), storedKey)) {
+                return proved(
+                        new Session(first.user(), one.getKey()),
+                        first.client().authorizationId(),
+                        new ServerFinalMessage(null, ofServer).toBytes());
+            }
+        }
+        return unproved(first.user());
     }
 
-    private Outcome verdict(User claimed, String authorizationId, boolean isProved, byte[] token) {
-        Optional<User> user = users.get().find(claimed.name());
-        if (user.isEmpty()) {
-            return new Failure(user, "unknown user");
-        } else if (!isProved) {
-            return new Failure(user, "wrong password");
-        } else if (!authorizationId.isEmpty() && !authorizationId.equals(claimed.name())) {
-            return new Failure(user, "the authorization id is not the user's name");
+    private Outcome unproved(String user) {
+        return users.get().has(user)
+                ? new Failure(Optional.of(user), "wrong password")
+                : new Failure(Optional.empty(), "unknown user");
+    }
+
+    private Outcome proved(Session session, String authorizationId, byte[] token) {
+        if (!users.get().has(session.user())) {
+            return unproved(session.user());
         }
-        return new Success(claimed, token);
+        return authorizationId.isEmpty() || authorizationId.equals(session.user())
+                ? new Success(session, token)
+                : new Failure(
+                        Optional.of(session.user()), "the authorization id is not the user's name");
     }
 }

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import com.google.protobuf.ByteString;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
@@ -8,6 +9,8 @@ import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import proglog.named.v1.Credential;
+import proglog.named.v1.UserEntry;
 
 /// A user with the salted hashes of one password. Immutable.
 ///
@@ -17,8 +20,8 @@ record User(String name, List<String> credentials) {
     static final List<ScramMechanism> MECHANISMS =
             List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
 
-    /// Kafka's default. It is the same for all users, so it does not tell which of them exist.
-    private static final int ITERATIONS = 4096;
+    /// Kafka's default.
+    static final int ITERATIONS = 4096;
 
     /// A computation with Kafka's SCRAM functions.
     @FunctionalInterface
@@ -37,19 +40,6 @@ record User(String name, List<String> credentials) {
     /// @param salt gives each credential its salt
     static User withPassword(String name, String password, Function<ScramFormatter, byte[]> salt) {
         return of(name, scram -> derive(scram, password, salt.apply(scram), ITERATIONS));
-    }
-
-    /// Stands in for a user who does not exist. No password matches, and the salts depend only on
-    /// `name` and `secret`.
-    static User decoy(String name, String secret) {
-        return of(
-                name,
-                scram -> {
-                    byte[] key = ScramFormatter.toBytes(secret);
-                    byte[] salt = scram.hmac(key, ScramFormatter.toBytes("salt " + name));
-                    byte[] hash = scram.hmac(key, ScramFormatter.toBytes("hash " + name));
-                    return new ScramCredential(salt, hash, hash, ITERATIONS);
-                });
     }
 
     private static User of(String name, Hashing<ScramCredential> credential) {
@@ -71,6 +61,26 @@ record User(String name, List<String> credentials) {
     ScramCredential credential(ScramMechanism mechanism) {
         return ScramCredentialUtils.credentialFromString(
                 credentials.get(MECHANISMS.indexOf(mechanism)));
+    }
+
+    /// This user in the form that the cluster stores. Its password's id is a part of a hash.
+    UserEntry entry() {
+        UserEntry.Builder entry = UserEntry.newBuilder();
+        MECHANISMS.forEach(
+                mechanism -> entry.addCredentials(stored(mechanism, credential(mechanism))));
+        return entry.setPasswordId(
+                        entry.getCredentials(0).getStoredKey().asReadOnlyByteBuffer().getLong() | 1)
+                .build();
+    }
+
+    static Credential stored(ScramMechanism mechanism, ScramCredential credential) {
+        return Credential.newBuilder()
+                .setMechanism(mechanism.mechanismName())
+                .setSalt(ByteString.copyFrom(credential.salt()))
+                .setIterations(credential.iterations())
+                .setStoredKey(ByteString.copyFrom(credential.storedKey()))
+                .setServerKey(ByteString.copyFrom(credential.serverKey()))
+                .build();
     }
 
     /// Whether a client can log in with each mechanism.

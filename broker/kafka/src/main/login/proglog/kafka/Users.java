@@ -7,18 +7,21 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.FailureText;
+import proglog.kafka.Accounts.Session;
+import proglog.named.v1.Registry;
 import proglog.security.LogText;
 
-/// The users file in force, and the connections that have logged in. A connection lasts only while
-/// the file has its user with the same password. Thread-safe.
+/// The users in force, and the connections that have logged in. A connection lasts only while its
+/// user has a password with the same id. Thread-safe.
 ///
-/// The file may appear at any time. From then on it is treated as the ACL is: if it becomes invalid
-/// or vanishes, the old contents stay in force.
+/// The users file may appear at any time. From then on it is treated as the ACL is: if it becomes
+/// invalid or vanishes, the old contents stay in force.
 final class Users implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(Users.class);
@@ -28,18 +31,31 @@ final class Users implements AutoCloseable {
     // This is a platform thread, because a busy node could starve a virtual one.
     private final BackgroundThread thread =
             new BackgroundThread(Thread.ofPlatform().daemon().name("reload users"), this::poll);
-    private final Map<Client, User> sessions = new HashMap<>(); // guarded by itself
-    private volatile @Nullable UsersFile current; // written under the lock of sessions
+    private final Map<Client, Session> sessions = new HashMap<>(); // guarded by itself
+    private volatile @Nullable UsersFile current; // written under this
+    private volatile Registry ofFile = Registry.getDefaultInstance(); // the same
+    private final Supplier<Optional<Registry>> stored;
+    private volatile @Nullable Merged merged; // a cache
     private @Nullable String text; // of current; guarded by this
     private volatile String problem = ""; // of the last check; written under this
 
-    private Users(Path file) {
+    private record Merged(Registry file, long revision, Accounts accounts) {}
+
+    private Users(Path file, Supplier<Optional<Registry>> stored) {
+        this.stored = stored;
         this.file = file;
     }
 
-    /// Reads `file` if it exists, and again every second. Fails if the file is invalid.
+    /// The users of a cluster that stores none.
     static Users open(Path file) throws IOException {
-        Users users = new Users(file);
+        return open(file, () -> Optional.of(Registry.getDefaultInstance()));
+    }
+
+    /// Reads `file` if it exists, and again every second. Fails if the file is invalid.
+    ///
+    /// @param stored empty until the node has loaded the stored users
+    static Users open(Path file, Supplier<Optional<Registry>> stored) throws IOException {
+        Users users = new Users(file, stored);
         users.load();
         users.thread.start();
         return users;
@@ -50,20 +66,41 @@ final class Users implements AutoCloseable {
         return Optional.ofNullable(current);
     }
 
+    Registry ofFile() {
+        return ofFile;
+    }
+
+    /// Empty until the node has loaded the stored users, any of which may hide one of the file.
+    @SuppressWarnings("ReferenceEquality") // each version of the file is one object
+    Optional<Accounts> accounts() {
+        return stored.get()
+                .map(all -> {
+                    Registry own = ofFile;
+                    Merged last = merged;
+                    if (last == null
+                            || last.file() != own
+                            || last.revision() != all.getRevision()) {
+                        last = new Merged(own, all.getRevision(), new Accounts(own, all));
+                        merged = last;
+                    }
+                    return last.accounts();
+                });
+    }
+
     /// Whether the users in force matched the file at the last check.
     boolean isNewest() {
         return problem.isEmpty();
     }
 
-    /// Notes that `client` has logged in as `user`. Returns false instead if that user has been
-    /// changed or deleted during the log-in.
-    boolean admit(Client client, User user) {
+    /// Notes that `client` has logged in. Returns false instead if its user has been changed or
+    /// deleted during the log-in.
+    boolean admit(Client client, Session session) {
         synchronized (sessions) {
-            if (!current().flatMap(users -> users.find(user.name())).equals(Optional.of(user))) {
+            if (!accounts().orElseThrow().isValid(session)) {
                 return false;
             }
-            client.identify(user.name());
-            sessions.put(client, user);
+            client.identify(session.user());
+            sessions.put(client, session);
         }
         client.channel().closeFuture().addListener(_ -> evict(client));
         return true;
@@ -82,7 +119,7 @@ final class Users implements AutoCloseable {
         }
     }
 
-    /// Looks for a change of the file now.
+    /// Looks for a change of the file now, and ends the connections whose password is gone.
     synchronized void check() {
         try {
             load();
@@ -97,6 +134,7 @@ final class Users implements AutoCloseable {
             }
             problem = reason;
         }
+        enforce();
     }
 
     private synchronized void load() throws IOException {
@@ -104,7 +142,9 @@ final class Users implements AutoCloseable {
             String found = UsersFile.load(file);
             if (!found.equals(text)) {
                 UsersFile users = UsersFile.parse(file, found);
-                enforce(users);
+                ofFile = users.registry();
+                enforce();
+                current = users;
                 logger.info(
                         "{} {}is in force; users: {}",
                         file,
@@ -119,18 +159,20 @@ final class Users implements AutoCloseable {
         }
     }
 
-    private void enforce(UsersFile users) {
+    private void enforce() {
         synchronized (sessions) {
+            if (sessions.isEmpty()) {
+                return;
+            }
+            Accounts now = accounts().orElseThrow();
             Map.copyOf(sessions)
-                    .forEach((client, user) -> {
-                        Optional<User> now = users.find(user.name());
-                        if (now.isEmpty()) {
+                    .forEach((client, session) -> {
+                        if (!now.has(session.user())) {
                             client.cutOff("the user was deleted");
-                        } else if (!now.get().equals(user)) {
+                        } else if (!now.isValid(session)) {
                             client.cutOff("the user's password was changed");
                         }
                     });
-            current = users;
         }
     }
 

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import proglog.named.StoredAccess;
+import proglog.named.v1.Registry;
 
 /// The contents of a users file: who may log in on Kafka's port, and the salted hashes of their
 /// passwords. Immutable.
@@ -41,11 +42,6 @@ public final class UsersFile {
     private static final String SECRET = "secret=";
     private static final String HEADING =
             "# Salted hashes of passwords. Keep this file private, and edit it with proglog user.";
-
-    // The names that `proglog certs client` accepts. In the ACL they need no quotes and are no
-    // patterns, and in SCRAM they need no escapes, which some clients forget.
-    private static final Pattern USER = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9._@]{0,62}");
-    private static final List<String> RESERVED = List.of("ca", "server", "peer");
 
     private final String secret;
     private final SortedMap<String, User> users;
@@ -98,7 +94,7 @@ public final class UsersFile {
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 List<String> fields = List.of(line.split("\\s+"));
                 User user = new User(fields.getFirst(), fields.subList(1, fields.size()));
-                if (!isName(user.name()) || !user.isWellFormed()) {
+                if (!StoredAccess.isUserName(user.name()) || !user.isWellFormed()) {
                     throw new IOException(
                             "%s line %s is not a user as proglog user writes it"
                                     .formatted(file, i + 1));
@@ -116,19 +112,9 @@ public final class UsersFile {
         return new UsersFile(secret, users, lines);
     }
 
-    private static boolean isName(String name) {
-        return USER.matcher(name).matches() && !RESERVED.contains(name);
-    }
-
     /// Throws an `IllegalArgumentException` unless a user may have this name.
     public static void requireName(String name) {
-        if (!isName(name)) {
-            throw new IllegalArgumentException(
-                    ("'%s' cannot be a user's name: it needs 1 to 63 letters, digits, dots,"
-                                    + " hyphens, underscores or @, begins with a letter or digit,"
-                                    + " and is not one of %s")
-                            .formatted(name, String.join(", ", RESERVED)));
-        }
+        StoredAccess.requireUserName(name);
     }
 
     /// The names of the users, sorted.
@@ -146,6 +132,9 @@ public final class UsersFile {
             throw new IllegalArgumentException(
                     "a password is one line of 1 to %s bytes, without control characters"
                             .formatted(PASSWORD_BYTES));
+        }
+        if (find(name).filter(user -> user.hasPassword(password)).isPresent()) {
+            return this; // a new salt would end the user's connections
         }
         // A salt is a hash, as a decoy's is, so that both have the same length.
         User user = User.withPassword(name, password, scram -> scram.hash(random(SECRET_BYTES)));
@@ -179,10 +168,11 @@ public final class UsersFile {
         return Optional.ofNullable(users.get(name));
     }
 
-    /// The user `name` or a decoy, with the same work for both.
-    User userOrDecoy(String name) {
-        User decoy = User.decoy(name, secret);
-        return users.getOrDefault(name, decoy);
+    /// The users and the secret, in the form that the cluster stores.
+    Registry registry() {
+        Registry.Builder all = Registry.newBuilder().setSecret(secret);
+        users.forEach((name, user) -> all.putUsers(name, user.entry()));
+        return all.build();
     }
 
     /// The text of the file, with its comments.

@@ -6,13 +6,15 @@ import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.named.ClusterAcl;
+import proglog.named.v1.RuleEntry.Operation;
+import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.LogText;
@@ -59,8 +61,8 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
             return Subject.of((X509Certificate) session.getPeerCertificates()[0])
                     .orElseThrow(() ->
                             new IllegalArgumentException(
-                                    "the client certificate must have exactly one common name;"
-                                            + " issue one with proglog certs"));
+                                    "the client certificate must have exactly one common"
+                                            + " name; issue one with proglog certs"));
         } catch (SSLPeerUnverifiedException none) {
             throw new IllegalArgumentException(
                     "the client has no certificate; issue one with proglog certs", none);
@@ -72,20 +74,23 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
                 || (object.length() <= MAX_OBJECT && rules.get().permits(subject, object, action));
     }
 
-    /// Whether it has any permission on `topic`.
+    /// Whether it may perform one of Kafka's operations.
+    boolean may(Resource resource, String name, Operation operation) {
+        return rules.isEmpty()
+                || (name.length() <= MAX_OBJECT
+                        && ClusterAcl.of(rules.get()).allows(subject, resource, name, operation));
+    }
+
     boolean sees(String topic) {
-        return Stream.of(Action.CONSUME, Action.PRODUCE, Action.MANAGE)
-                .anyMatch(action -> mayOnTopic(topic, action));
+        return mayOnTopic(topic, Operation.OPERATION_DESCRIBE);
     }
 
-    boolean mayOnTopic(String topic, Action action) {
-        return may(Authorizer.LOGS + topic, action);
+    boolean mayOnTopic(String topic, Operation operation) {
+        return may(Resource.RESOURCE_TOPIC, topic, operation);
     }
 
-    /// Whether it has any permission on `group`.
     boolean seesGroup(String group) {
-        return may(Authorizer.GROUPS + group, Action.CONSUME)
-                || may(Authorizer.GROUPS + group, Action.MANAGE);
+        return may(Resource.RESOURCE_GROUP, group, Operation.OPERATION_DESCRIBE);
     }
 
     /// A producer and a consumer both ask for metadata first, so the denial names no one action.
@@ -109,6 +114,30 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         require(Authorizer.LOGS + topic, action, Errors.TOPIC_AUTHORIZATION_FAILED);
     }
 
+    /// For a request that needs only one of the operations of `manage`, or the topic's settings.
+    void requireOnTopic(String topic, Operation operation) {
+        if (!mayOnTopic(topic, operation)) {
+            boolean reads = operation == Operation.OPERATION_DESCRIBE_CONFIGS;
+            throw deny(
+                    Authorizer.LOGS + topic,
+                    reads ? "describe-configs" : "manage",
+                    reads ? "produce (or consume, or manage)" : "manage",
+                    Errors.TOPIC_AUTHORIZATION_FAILED);
+        }
+    }
+
+    /// Kafka lets a client that may alter the cluster move the replicas and leaders of any topic.
+    void requireToMove(String topic) {
+        if (!may(Authorizer.ACCESS, Action.MANAGE)) {
+            requireOnTopic(topic, Action.MANAGE);
+        }
+    }
+
+    /// Rejects a caller that may not change users and rules.
+    void requireToAlterCluster() {
+        require(Authorizer.ACCESS, Action.MANAGE, Errors.CLUSTER_AUTHORIZATION_FAILED);
+    }
+
     void requireOnGroup(String group, Action action) {
         require(Authorizer.GROUPS + group, action, Errors.GROUP_AUTHORIZATION_FAILED);
     }
@@ -120,9 +149,11 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         }
     }
 
-    /// Rejects a caller that may not describe the cluster's disks, quorum and ACL.
+    /// Rejects a caller that may not describe the cluster's disks, quorum, users and ACL.
     void requireToInspect() {
-        require(Authorizer.EVERYTHING, Action.INSPECT, Errors.CLUSTER_AUTHORIZATION_FAILED);
+        if (!may(Authorizer.ACCESS, Action.MANAGE)) {
+            require(Authorizer.EVERYTHING, Action.INSPECT, Errors.CLUSTER_AUTHORIZATION_FAILED);
+        }
     }
 
     private void require(String object, Action action, Errors rejection) {

@@ -1,79 +1,76 @@
 package proglog.kafka;
 
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_IDEMPOTENT_WRITE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_GROUP;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
+
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.resource.ResourceType;
+import proglog.named.v1.RuleEntry.Operation;
+import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 
-/// Translates the actions of the ACL into Kafka's operations.
+/// Computes a caller's authorized operations, as the protocol's bit field.
 final class Operations {
 
-    private static final Map<ResourceType, Map<Action, List<AclOperation>>> GRANTED =
-            Map.of(
-                    ResourceType.TOPIC,
-                            Map.of(
-                                    Action.PRODUCE,
-                                    List.of(AclOperation.WRITE),
-                                    Action.CONSUME,
-                                    List.of(AclOperation.READ),
-                                    Action.MANAGE,
-                                    List.of(
-                                            AclOperation.CREATE,
-                                            AclOperation.DELETE,
-                                            AclOperation.ALTER,
-                                            AclOperation.ALTER_CONFIGS)),
-                    ResourceType.GROUP,
-                            Map.of(
-                                    Action.CONSUME,
-                                    List.of(AclOperation.READ),
-                                    Action.MANAGE,
-                                    List.of(AclOperation.DELETE)),
-                    ResourceType.CLUSTER, Map.of(Action.INSPECT, List.of(AclOperation.DESCRIBE)));
+    private static final List<Operation> ON_TOPIC =
+            List.of(
+                    OPERATION_READ,
+                    OPERATION_WRITE,
+                    OPERATION_CREATE,
+                    OPERATION_DELETE,
+                    OPERATION_ALTER,
+                    OPERATION_DESCRIBE,
+                    OPERATION_DESCRIBE_CONFIGS,
+                    OPERATION_ALTER_CONFIGS);
+    private static final List<Operation> ON_GROUP =
+            List.of(OPERATION_READ, OPERATION_DELETE, OPERATION_DESCRIBE);
+    private static final List<Operation> ON_CLUSTER = List.of(OPERATION_ALTER, OPERATION_DESCRIBE);
 
     private Operations() {}
 
-    /// The operations that `action` stands for, without those that any permission implies.
-    static List<AclOperation> of(ResourceType type, Action action) {
-        return GRANTED.getOrDefault(type, Map.of()).getOrDefault(action, List.of());
-    }
-
-    /// The caller's authorized operations on `topic`, as the protocol's bit field.
     static int onTopic(Caller caller, String topic) {
-        int granted = granted(caller, ResourceType.TOPIC, Authorizer.LOGS + topic);
-        return granted == 0
-                ? 0
-                : granted | bit(AclOperation.DESCRIBE) | bit(AclOperation.DESCRIBE_CONFIGS);
+        return granted(caller, RESOURCE_TOPIC, topic, ON_TOPIC);
     }
 
-    /// The caller's authorized operations on `group`.
     static int onGroup(Caller caller, String group) {
-        int granted = granted(caller, ResourceType.GROUP, Authorizer.GROUPS + group);
-        return granted == 0 ? 0 : granted | bit(AclOperation.DESCRIBE);
+        return granted(caller, RESOURCE_GROUP, group, ON_GROUP);
     }
 
-    /// The caller's authorized operations on the cluster, where `CREATE` means any topic.
+    /// On the cluster, `CREATE` means any topic.
     static int onCluster(Caller caller) {
-        int granted = granted(caller, ResourceType.CLUSTER, Authorizer.EVERYTHING);
-        granted |= bit(AclOperation.DESCRIBE_CONFIGS);
+        int granted =
+                granted(
+                        caller,
+                        RESOURCE_CLUSTER,
+                        org.apache.kafka.common.resource.Resource.CLUSTER_NAME,
+                        ON_CLUSTER);
+        granted |= bit(OPERATION_DESCRIBE_CONFIGS);
         if (caller.may(Authorizer.ANYTHING, Action.CONSUME)
                 || caller.may(Authorizer.ANYTHING, Action.PRODUCE)) {
-            granted |= bit(AclOperation.IDEMPOTENT_WRITE);
+            granted |= bit(OPERATION_IDEMPOTENT_WRITE);
         }
-        return caller.mayOnTopic("*", Action.MANAGE) ? granted | bit(AclOperation.CREATE) : granted;
+        return caller.mayOnTopic("*", OPERATION_CREATE) ? granted | bit(OPERATION_CREATE) : granted;
     }
 
-    private static int granted(Caller caller, ResourceType type, String object) {
-        return Stream.of(Action.values())
-                .filter(action -> caller.may(object, action))
-                .flatMap(action -> of(type, action).stream())
+    private static int granted(
+            Caller caller, Resource resource, String name, List<Operation> possible) {
+        return possible.stream()
+                .filter(operation -> caller.may(resource, name, operation))
                 .mapToInt(Operations::bit)
                 .reduce(0, (one, other) -> one | other);
     }
 
-    private static int bit(AclOperation operation) {
-        return 1 << operation.code();
+    private static int bit(Operation operation) {
+        return 1 << operation.getNumber();
     }
 }

@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The requests that the port serves, each with its latest version.
 enum ServedVersions {
-    /// Without a users file. SaslHandshake is served, to tell the client so.
+    /// Without users. SaslHandshake is served, to tell the client so.
     WITHOUT_SASL,
     WITH_SASL;
 
@@ -26,6 +26,10 @@ enum ServedVersions {
                             Map.entry(ApiKeys.DESCRIBE_ACLS, 3),
                             Map.entry(ApiKeys.CREATE_ACLS, 3),
                             Map.entry(ApiKeys.DELETE_ACLS, 3),
+                            Map.entry(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0),
+                            Map.entry(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, 0),
+                            Map.entry(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 1),
+                            Map.entry(ApiKeys.ALTER_CLIENT_QUOTAS, 1),
                             Map.entry(ApiKeys.DESCRIBE_CLUSTER, 2),
                             Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, 4),
                             Map.entry(ApiKeys.DESCRIBE_QUORUM, 2),

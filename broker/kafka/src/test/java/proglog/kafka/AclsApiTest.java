@@ -8,14 +8,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.ClusterAuthorizationException;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
-import org.apache.kafka.common.requests.DescribeAclsResponse;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import proglog.named.ClusterAcl;
 import proglog.security.AclEntry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
@@ -58,9 +55,7 @@ final class AclsApiTest {
                         allow("logs/a*b*", Action.PRODUCE),
                         new AclEntry(EVE, "groups/shop-*", Action.MANAGE, false));
 
-        assertThat(
-                        DescribeAclsResponse.aclBindings(
-                                AclsApi.describe(AclBindingFilter.ANY, caller).resources()))
+        assertThat(AclsApi.ofFile(ClusterAcl.of(caller.rules().orElseThrow())))
                 .map(one ->
                         "%s %s %s %s %s"
                                 .formatted(
@@ -81,17 +76,6 @@ final class AclsApiTest {
         assertThatThrownBy(() -> caller().requireToSee("unseen"))
                 .isInstanceOf(TopicAuthorizationException.class)
                 .hasMessageEndingWith("p, eve, logs/unseen, produce (or consume, or manage)");
-    }
-
-    @Test
-    void needsThePermissionToInspectAndAPortWithTls() {
-        Caller plaintext = new Caller(EVE, ADDRESS, Optional.empty());
-
-        assertThatThrownBy(() -> AclsApi.describe(AclBindingFilter.ANY, caller()))
-                .isInstanceOf(ClusterAuthorizationException.class);
-        assertThatThrownBy(() -> AclsApi.describe(AclBindingFilter.ANY, plaintext))
-                .isInstanceOf(SecurityDisabledException.class);
-        assertThat(AclsApi.readOnly(plaintext)).isInstanceOf(SecurityDisabledException.class);
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.named.v1.Registry;
 
 final class UsersFileTest {
 
@@ -29,10 +30,10 @@ final class UsersFileTest {
                 .doesNotContain("pencil");
         assertThat(read.checksum()).isEqualTo(both.checksum()).isNotEqualTo(USERS.checksum());
         assertThat(read.names()).containsExactly("ann", "bob");
-        assertThat(read.userOrDecoy("ann").credentials())
-                .doesNotContainAnyElementsOf(read.userOrDecoy("bob").credentials());
-        assertThat(read.userOrDecoy("ann").hasPassword("pencil")).isTrue();
-        assertThat(read.userOrDecoy("ann").hasPassword("pencil ")).isFalse();
+        assertThat(read.find("ann").orElseThrow().credentials())
+                .doesNotContainAnyElementsOf(read.find("bob").orElseThrow().credentials());
+        assertThat(read.find("ann").orElseThrow().hasPassword("pencil")).isTrue();
+        assertThat(read.find("ann").orElseThrow().hasPassword("pencil ")).isFalse();
     }
 
     @Test
@@ -48,7 +49,7 @@ final class UsersFileTest {
 
         assertThat(withoutHashes(read))
                 .containsExactly("", "# ann owns billing", "ann", "# until May", "anna", "al");
-        assertThat(read.userOrDecoy("ann").hasPassword("pen")).isTrue();
+        assertThat(read.find("ann").orElseThrow().hasPassword("pen")).isTrue();
         assertThat(read.checksum()).isEqualTo(changed.checksum());
         assertThat(withoutHashes(UsersFile.parse(FILE, text).without("ann").without("#")))
                 .containsExactly("", "# ann owns billing", "# until May", "anna");
@@ -61,16 +62,16 @@ final class UsersFileTest {
     @ParameterizedTest
     @EnumSource
     void aDecoyLooksLikeAUserAndKeepsItsSalt(ScramMechanism mechanism) throws IOException {
-        ScramCredential real = USERS.userOrDecoy("ann").credential(mechanism);
-        ScramCredential decoy = USERS.userOrDecoy("eve").credential(mechanism);
+        ScramCredential real = shown(USERS, "ann", mechanism);
+        ScramCredential decoy = shown(USERS, "eve", mechanism);
         UsersFile later = UsersFile.parse(FILE, USERS.with("bob", "ink").without("ann").text());
 
         assertThat(decoy.iterations()).isEqualTo(real.iterations());
         assertThat(decoy.salt())
                 .hasSameSizeAs(real.salt())
-                .isEqualTo(later.userOrDecoy("eve").credential(mechanism).salt())
-                .isNotEqualTo(USERS.userOrDecoy("eva").credential(mechanism).salt())
-                .isNotEqualTo(UsersFile.create().userOrDecoy("eve").credential(mechanism).salt());
+                .isEqualTo(shown(later, "eve", mechanism).salt())
+                .isNotEqualTo(shown(USERS, "eva", mechanism).salt())
+                .isNotEqualTo(shown(UsersFile.create(), "eve", mechanism).salt());
     }
 
     @ParameterizedTest
@@ -130,5 +131,15 @@ final class UsersFileTest {
         assertThatIOException()
                 .isThrownBy(() -> UsersFile.parse(FILE, ann))
                 .withMessageContaining("lacks the line secret=");
+    }
+
+    private static ScramCredential shown(UsersFile file, String name, ScramMechanism mechanism) {
+        Accounts all = new Accounts(file.registry(), Registry.getDefaultInstance());
+        var one = all.credentials(name, mechanism).values().iterator().next();
+        return new ScramCredential(
+                one.getSalt().toByteArray(),
+                one.getStoredKey().toByteArray(),
+                one.getServerKey().toByteArray(),
+                one.getIterations());
     }
 }

@@ -8,6 +8,7 @@ import io.opentelemetry.api.metrics.BatchCallback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,12 @@ public final class NamedLogs implements AutoCloseable {
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
     private Optional<BindableService> cluster = Optional.empty(); // the same
     private volatile Optional<Readiness> readiness = Optional.empty(); // the same
+
+    private final StoredAccess access =
+            new StoredAccess(
+                    catalogue,
+                    () -> routes.isPresent() && isLoaded(),
+                    () -> routes().node().registry());
 
     /// Serves the files of a replica to other nodes, which reach it by [NamedLogs#files].
     @FunctionalInterface
@@ -151,7 +158,7 @@ public final class NamedLogs implements AutoCloseable {
                         "logs-catalogue", CATCH_UP_PERIOD, () -> editor.catchUp(reports)),
                 BackgroundThread::close);
         parts.add(
-                PartitionMetrics.show(telemetry.meter(), started, defaultLog),
+                PartitionMetrics.show(telemetry.meter(), started, topics(), defaultLog),
                 BatchCallback::close);
         return new LogsService(
                 started, call -> new Administration(started, rules, positions, call));
@@ -173,6 +180,16 @@ public final class NamedLogs implements AutoCloseable {
         return new BalancerService(routes(), rules);
     }
 
+    /// The users and ACL rules that the cluster stores.
+    public StoredAccess access() {
+        return access;
+    }
+
+    /// The service `named.v1.Access`, which changes those users and rules.
+    public BindableService accessService(Authorizer rules) {
+        return new AccessService(access, ClusterAcl.of(rules), routes().node().name());
+    }
+
     private Routes routes() {
         return routes.orElseThrow(() -> new LogUnavailableException("the node is starting"));
     }
@@ -191,18 +208,20 @@ public final class NamedLogs implements AutoCloseable {
 
     /// The partitions as topics, for Kafka's port.
     public Topics topics() {
-        return new Topics(routes());
+        return new Topics(routes(), access);
     }
 
     /// The permissions that the methods of the services require, for
     /// [proglog.security.Security#guard].
     public static Map<String, List<Action>> actions() {
-        return LogsService.actions();
+        Map<String, List<Action>> actions = new HashMap<>(LogsService.actions());
+        actions.putAll(AccessService.actions());
+        return actions;
     }
 
     /// The ACL object of a call to any service of a node.
     public static String object(String method, Metadata headers) {
-        return LogsService.object(method, headers);
+        return AccessService.object(method).orElseGet(() -> LogsService.object(method, headers));
     }
 
     /// What an operator should know even if [#starting] has found no problem: which partitions

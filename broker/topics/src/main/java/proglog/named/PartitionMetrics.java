@@ -29,6 +29,7 @@ final class PartitionMetrics {
     private static final int MAX_CONSUMERS = 20; // of a partition: those that lag most
 
     private final Routes routes;
+    private final Topics topics;
     private final ReplicatedLog defaultLog;
     private final ObservableLongMeasurement replicas;
     private final ObservableLongMeasurement limit;
@@ -47,7 +48,8 @@ final class PartitionMetrics {
     private final ObservableLongMeasurement behind;
     private final Traffic.Shown traffic;
 
-    private PartitionMetrics(Meter meter, Routes routes, ReplicatedLog defaultLog) {
+    private PartitionMetrics(Meter meter, Routes routes, Topics topics, ReplicatedLog defaultLog) {
+        this.topics = topics;
         this.routes = routes;
         this.defaultLog = defaultLog;
         replicas = gauge(meter, "logs.copies", "{copy}", "Replicas of partitions on this node");
@@ -99,8 +101,8 @@ final class PartitionMetrics {
     }
 
     /// Adds the metrics to `meter`, until the result is closed.
-    static BatchCallback show(Meter meter, Routes routes, ReplicatedLog defaultLog) {
-        PartitionMetrics all = new PartitionMetrics(meter, routes, defaultLog);
+    static BatchCallback show(Meter meter, Routes routes, Topics topics, ReplicatedLog defaultLog) {
+        PartitionMetrics all = new PartitionMetrics(meter, routes, topics, defaultLog);
         return meter.batchCallback(
                 all::measure,
                 all.replicas,
@@ -140,8 +142,7 @@ final class PartitionMetrics {
             return;
         }
         all.getLogsMap().values().forEach(this::measure);
-        new Topics(routes)
-                .ledGroups()
+        topics.ledGroups()
                 .ifPresent(groups ->
                         all.getLogsMap()
                                 .values()

@@ -28,6 +28,7 @@ public final class Topics {
     private final Routes routes;
     private final ReplicaContext node;
     private final TopicChanges changes;
+    private final StoredAccess access;
     private final AtomicInteger producers =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
@@ -58,7 +59,8 @@ public final class Topics {
     /// The node that leads a partition, and its term.
     public record Leader(String name, long term) {}
 
-    Topics(Routes routes) {
+    Topics(Routes routes, StoredAccess access) {
+        this.access = access;
         this.routes = routes;
         this.node = routes.node();
         this.changes = new TopicChanges(routes);
@@ -93,6 +95,11 @@ public final class Topics {
     /// The name of this node.
     public String self() {
         return node.name();
+    }
+
+    /// The users and ACL rules that the cluster stores.
+    public StoredAccess access() {
+        return access;
     }
 
     /// The operations of admin tools.

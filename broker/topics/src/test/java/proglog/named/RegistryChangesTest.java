@@ -30,8 +30,8 @@ final class RegistryChangesTest {
     private static RuleEntry rule(String principal) {
         return RuleEntry.newBuilder()
                 .setPrincipal(principal)
-                .setObject("logs/orders")
-                .setAction("produce")
+                .setName("orders")
+                .setOperation(RuleEntry.Operation.OPERATION_WRITE)
                 .build();
     }
 

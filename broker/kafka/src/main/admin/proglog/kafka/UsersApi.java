@@ -1,0 +1,196 @@
+package proglog.kafka;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
+import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData.AlterUserScramCredentialsResult;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData.UserName;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import proglog.named.StoredAccess;
+import proglog.named.v1.Credential;
+import proglog.named.v1.Registry;
+import proglog.named.v1.UserEntry;
+
+/// Describes and changes the SCRAM credentials of users. As in Kafka, a new credential leaves the
+/// user's connections open. Thread-safe.
+record UsersApi(StoredAccess stored) {
+
+    private static final int MAX_SALT_BYTES = 256;
+
+    DescribeUserScramCredentialsResponseData describe(
+            DescribeUserScramCredentialsRequestData request, Caller caller) {
+        caller.requireToInspect();
+        var _ = stored.refresh();
+        Map<String, UserEntry> users = users(stored.known().orElseThrow());
+        List<String> names =
+                request.users() == null || request.users().isEmpty()
+                        ? List.copyOf(users.keySet())
+                        : request.users().stream().map(UserName::name).toList();
+        var response = new DescribeUserScramCredentialsResponseData().setErrorMessage(null);
+        counts(names.stream())
+                .forEach((name, count) -> response.results().add(describe(name, count, users)));
+        return response;
+    }
+
+    private static DescribeUserScramCredentialsResult describe(
+            String name, long count, Map<String, UserEntry> users) {
+        var result = new DescribeUserScramCredentialsResult().setUser(name).setErrorMessage(null);
+        UserEntry user = users.get(name);
+        if (count > 1) {
+            return result.setErrorCode(Errors.DUPLICATE_RESOURCE.code())
+                    .setErrorMessage("the request names the user twice");
+        } else if (user == null) {
+            return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
+                    .setErrorMessage("there is no such user");
+        }
+        for (Credential one : user.getCredentialsList()) {
+            result.credentialInfos()
+                    .add(
+                            new CredentialInfo()
+                                    .setMechanism(
+                                            ScramMechanism.forMechanismName(one.getMechanism())
+                                                    .type())
+                                    .setIterations(one.getIterations()));
+        }
+        return result;
+    }
+
+    private Map<String, UserEntry> users(Registry all) {
+        Map<String, UserEntry> users = new TreeMap<>(stored.usersOfFile());
+        users.putAll(all.getUsersMap());
+        return users;
+    }
+
+    private static Map<String, Long> counts(Stream<String> names) {
+        return names.collect(
+                Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
+    }
+
+    AlterUserScramCredentialsResponseData alter(
+            AlterUserScramCredentialsRequestData request, Caller caller) {
+        caller.requireToAlterCluster();
+        Map<String, Runnable> changes = new HashMap<>();
+        request.deletions().forEach(one -> changes.put(one.name(), () -> delete(one, caller)));
+        request.upsertions().forEach(one -> changes.put(one.name(), () -> upsert(one, caller)));
+        var response = new AlterUserScramCredentialsResponseData();
+        counts(
+                        Stream.concat(
+                                request.deletions().stream().map(ScramCredentialDeletion::name),
+                                request.upsertions().stream().map(ScramCredentialUpsertion::name)))
+                .forEach((name, count) -> {
+                    ApiError error =
+                            count > 1
+                                    ? new ApiError(
+                                            Errors.DUPLICATE_RESOURCE,
+                                            "a request can change only one credential of a"
+                                                    + " user; send one request for each"
+                                                    + " mechanism")
+                                    : KafkaErrors.ofTopic(
+                                            Objects.requireNonNull(changes.get(name)));
+                    response.results()
+                            .add(
+                                    new AlterUserScramCredentialsResult()
+                                            .setUser(name)
+                                            .setErrorCode(error.error().code())
+                                            .setErrorMessage(error.message()));
+                });
+        return response;
+    }
+
+    private void delete(ScramCredentialDeletion asked, Caller caller) {
+        if (asked.name().isEmpty()) {
+            throw Errors.UNACCEPTABLE_CREDENTIAL.exception("a user needs a name");
+        }
+        String mechanism = mechanism(asked.mechanism()).mechanismName();
+        UserEntry present =
+                users(stored.current()).getOrDefault(asked.name(), UserEntry.getDefaultInstance());
+        if (without(present, mechanism).getCredentialsCount() == present.getCredentialsCount()) {
+            throw Errors.RESOURCE_NOT_FOUND.exception(
+                    "the user has no credential for " + mechanism);
+        } else if (stored.usersOfFile().containsKey(asked.name())) {
+            throw Errors.POLICY_VIOLATION.exception(
+                    "this node's users file has the user: first delete it from every node's file,"
+                            + " with proglog user delete --file");
+        }
+        var _ =
+                stored.changeUser(
+                        asked.name(), user -> without(user, mechanism).build(), caller.subject());
+    }
+
+    private void upsert(ScramCredentialUpsertion asked, Caller caller) {
+        try {
+            StoredAccess.requireUserName(asked.name());
+        } catch (IllegalArgumentException invalid) {
+            throw Errors.UNACCEPTABLE_CREDENTIAL.exception(invalid.getMessage());
+        }
+        Credential credential = credential(asked);
+        var _ =
+                stored.changeUser(
+                        asked.name(),
+                        user ->
+                                user.getCredentialsList().contains(credential)
+                                        ? user
+                                        : without(user, credential.getMechanism())
+                                                .addCredentials(credential)
+                                                .build(),
+                        caller.subject());
+    }
+
+    private static Credential credential(ScramCredentialUpsertion asked) {
+        ScramMechanism mechanism = mechanism(asked.mechanism());
+        if (asked.iterations() < mechanism.minIterations()
+                || asked.iterations() > mechanism.maxIterations()) {
+            throw Errors.UNACCEPTABLE_CREDENTIAL.exception(
+                    "the iterations must be from %s to %s"
+                            .formatted(mechanism.minIterations(), mechanism.maxIterations()));
+        } else if (asked.salt().length == 0
+                || asked.salt().length > MAX_SALT_BYTES
+                || asked.saltedPassword().length == 0) {
+            throw Errors.UNACCEPTABLE_CREDENTIAL.exception(
+                    "a credential needs a salted password, and a salt of 1 to %s bytes"
+                            .formatted(MAX_SALT_BYTES));
+        }
+        return User.stored(
+                mechanism,
+                User.hash(
+                        mechanism,
+                        scram ->
+                                scram.generateCredential(
+                                        asked.salt(), asked.saltedPassword(), asked.iterations())));
+    }
+
+    private static ScramMechanism mechanism(byte type) {
+        return User.MECHANISMS.stream()
+                .filter(one -> one.type() == type)
+                .findAny()
+                .orElseThrow(() ->
+                        Errors.UNSUPPORTED_SASL_MECHANISM.exception(
+                                "the mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512"));
+    }
+
+    // The password before goes as well, because a new credential has another salt.
+    private static UserEntry.Builder without(UserEntry user, String mechanism) {
+        Predicate<Credential> stays = one -> !one.getMechanism().equals(mechanism);
+        return user.toBuilder()
+                .clearCredentials()
+                .addAllCredentials(user.getCredentialsList().stream().filter(stays).toList())
+                .clearPrevious()
+                .addAllPrevious(user.getPreviousList().stream().filter(stays).toList());
+    }
+}

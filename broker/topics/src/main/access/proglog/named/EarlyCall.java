@@ -1,0 +1,51 @@
+package proglog.named;
+
+import com.google.protobuf.Any;
+import com.google.rpc.ErrorInfo;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
+import java.util.Objects;
+
+/// A call that has begun before the node has loaded the stored rules. One of those may allow the
+/// call, so a denial at its start becomes a failure that clients retry.
+final class EarlyCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+
+    private volatile boolean isAdmitted;
+
+    EarlyCall(ServerCall<Q, A> call) {
+        super(call);
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {
+        isAdmitted = true;
+        super.sendHeaders(headers);
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        if (isAdmitted || status.getCode() != Status.Code.PERMISSION_DENIED) {
+            super.close(status, trailers);
+            return;
+        }
+        StatusRuntimeException retry =
+                StatusProto.toStatusRuntimeException(
+                        com.google.rpc.Status.newBuilder()
+                                .setCode(Status.Code.UNAVAILABLE.value())
+                                .setMessage(
+                                        "by this node's policy file %s, and the node has not loaded the cluster's rules yet"
+                                                .formatted(status.getDescription()))
+                                .addDetails(
+                                        Any.pack(
+                                                ErrorInfo.newBuilder()
+                                                        .setDomain("proglog.dev")
+                                                        .setReason("LOG_UNAVAILABLE")
+                                                        .build()))
+                                .build());
+        super.close(retry.getStatus(), Objects.requireNonNull(retry.getTrailers()));
+    }
+}

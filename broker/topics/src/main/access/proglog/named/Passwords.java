@@ -1,0 +1,141 @@
+package proglog.named;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import proglog.named.v1.Credential;
+import proglog.named.v1.UserEntry;
+
+/// Changes the password of a stored user. Each change is idempotent, and takes milliseconds of CPU
+/// time. The hashes are those of RFC 5802.
+final class Passwords {
+
+    private static final List<String> MECHANISMS = List.of("SCRAM-SHA-256", "SCRAM-SHA-512");
+    private static final int ITERATIONS = 4096;
+    private static final int MAX_BYTES = 512;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private Passwords() {}
+
+    static void check(String password) {
+        if (password.isEmpty()
+                || password.getBytes(UTF_8).length > MAX_BYTES
+                || password.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException(
+                    "a password is one line of 1 to %s bytes, without control characters"
+                            .formatted(MAX_BYTES));
+        }
+    }
+
+    static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+
+    /// The id of a new password, which is never 0.
+    static long newId() {
+        return RANDOM.nextLong() | 1;
+    }
+
+    /// `user` with only `password`. The connections that have logged in with it stay.
+    static UserEntry replace(UserEntry user, String password) {
+        if (matches(user.getCredentialsList(), password)) {
+            return entry(password, user.getCredentialsList(), user.getPasswordId()).build();
+        }
+        return matches(user.getPreviousList(), password)
+                ? entry(password, user.getPreviousList(), user.getPreviousId()).build()
+                : entry(password, List.of(), newId()).build();
+    }
+
+    /// `user` with `password` beside its present one. A SCRAM server sends one salt before it
+    /// learns which password the client has, so both get the same.
+    static UserEntry rotate(UserEntry user, String password) {
+        if (matches(user.getCredentialsList(), password)) {
+            return user;
+        }
+        if (user.getPreviousId() != 0) {
+            throw new IllegalArgumentException(
+                    "the user has two passwords already; proglog user retire ends the older one");
+        }
+        return entry(password, user.getCredentialsList(), newId())
+                .addAllPrevious(user.getCredentialsList())
+                .setPreviousId(user.getPasswordId())
+                .build();
+    }
+
+    static UserEntry retire(UserEntry user) {
+        return user.toBuilder().clearPrevious().clearPreviousId().build();
+    }
+
+    static boolean matches(List<Credential> credentials, String password) {
+        return !credentials.isEmpty()
+                && credentials.stream().allMatch(one -> hash(one, password).equals(one));
+    }
+
+    private static UserEntry.Builder entry(String password, List<Credential> salts, long id) {
+        UserEntry.Builder user = UserEntry.newBuilder().setPasswordId(id);
+        for (String mechanism : MECHANISMS) {
+            Credential salted =
+                    salts.stream()
+                            .filter(one -> one.getMechanism().equals(mechanism))
+                            .findAny()
+                            .orElseGet(() -> newSalt(mechanism));
+            user.addCredentials(hash(salted, password));
+        }
+        return user;
+    }
+
+    // A salt is as long as a hash, as in a users file.
+    private static Credential newSalt(String mechanism) {
+        return Credential.newBuilder()
+                .setMechanism(mechanism)
+                .setSalt(ByteString.copyFrom(random(bits(mechanism) / Byte.SIZE)))
+                .setIterations(ITERATIONS)
+                .build();
+    }
+
+    private static int bits(String mechanism) {
+        return Integer.parseInt(mechanism.substring(mechanism.lastIndexOf('-') + 1));
+    }
+
+    private static Credential hash(Credential salted, String password) {
+        int bits = bits(salted.getMechanism());
+        try {
+            Mac keyed = hmac(bits, password.getBytes(UTF_8));
+            keyed.update(salted.getSalt().toByteArray());
+            byte[] round = keyed.doFinal(new byte[] {0, 0, 0, 1});
+            byte[] sum = round.clone();
+            for (int i = 1; i < salted.getIterations(); i++) {
+                round = keyed.doFinal(round);
+                for (int at = 0; at < sum.length; at++) {
+                    sum[at] ^= round[at];
+                }
+            }
+            byte[] clientKey = hmac(bits, sum).doFinal("Client Key".getBytes(UTF_8));
+            return salted.toBuilder()
+                    .setStoredKey(
+                            ByteString.copyFrom(
+                                    MessageDigest.getInstance("SHA-" + bits).digest(clientKey)))
+                    .setServerKey(
+                            ByteString.copyFrom(
+                                    hmac(bits, sum).doFinal("Server Key".getBytes(UTF_8))))
+                    .build();
+        } catch (GeneralSecurityException failure) {
+            throw new IllegalStateException(
+                    "the JDK cannot compute " + salted.getMechanism(), failure);
+        }
+    }
+
+    private static Mac hmac(int bits, byte[] key) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA" + bits);
+        mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
+        return mac;
+    }
+}

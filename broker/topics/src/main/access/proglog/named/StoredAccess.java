@@ -1,0 +1,245 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.named.v1.AccessChanged;
+import proglog.named.v1.Registry;
+import proglog.named.v1.RuleEntry;
+import proglog.named.v1.RuleLine;
+import proglog.named.v1.UserEntry;
+import proglog.security.Authorizer;
+import proglog.security.LogText;
+import proglog.security.Subject;
+
+/// The users and ACL rules that the cluster stores, as this node knows them. Thread-safe.
+///
+/// The methods that change them check no permission, and fail as those of [Topics] do. They return
+/// when the running nodes use the change, or some seconds later.
+public final class StoredAccess {
+
+    /// The catalogue travels in one gRPC message, with room for its partitions.
+    static final int MAX_BYTES = 1 << 20;
+
+    private static final Logger logger = LoggerFactory.getLogger(StoredAccess.class);
+    private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
+    private static final Duration REFRESH = Duration.ofSeconds(2);
+    private static final int SECRET_BYTES = 32;
+
+    // The names that `proglog certs client` accepts. In the ACL they need no quotes and are no
+    // patterns, and in SCRAM they need no escapes, which some clients forget.
+    private static final Pattern USER = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9._@]{0,62}");
+    private static final List<String> RESERVED = List.of("ca", "server", "peer");
+
+    private final Catalogue catalogue;
+    private final BooleanSupplier isLoaded;
+    private final Supplier<RegistryEditor> editor;
+    private final AtomicReference<AccessVersion> newest =
+            new AtomicReference<>(AccessVersion.UNKNOWN);
+    private volatile Supplier<Registry> usersFile = Registry::getDefaultInstance;
+
+    /// @param isLoaded whether `catalogue` has been current since the node's start
+    StoredAccess(Catalogue catalogue, BooleanSupplier isLoaded, Supplier<RegistryEditor> editor) {
+        this.catalogue = catalogue;
+        this.isLoaded = isLoaded;
+        this.editor = editor;
+    }
+
+    // A node that repairs its files replays the catalogue, and must not go back with it.
+    AccessVersion version() {
+        AccessVersion used = Objects.requireNonNull(newest.get());
+        if (!used.isLoaded() && !isLoaded.getAsBoolean()) {
+            return used;
+        }
+        Registry known = catalogue.state().getRegistry();
+        if (used.isLoaded() && known.getRevision() <= used.registry().getRevision()) {
+            return used;
+        }
+        AccessVersion next = AccessVersion.of(known);
+        return newest.compareAndSet(used, next) ? next : version();
+    }
+
+    /// The users and rules in force; empty until the node has caught up after its start.
+    public Optional<Registry> known() {
+        return Optional.of(version()).filter(AccessVersion::isLoaded).map(AccessVersion::registry);
+    }
+
+    /// Tries for a short time to learn of every change before this call, and returns whether it
+    /// has.
+    public boolean refresh() {
+        try {
+            var _ = editor.get().current(Deadline.after(REFRESH));
+            return true;
+        } catch (CommitLogException _) {
+            return false;
+        }
+    }
+
+    /// Whether the default log holds hashes: its old entries keep those of deleted users.
+    public boolean hasHashes() {
+        return !catalogue.state().getRegistry().getSecret().isEmpty()
+                || !version().registry().getSecret().isEmpty();
+    }
+
+    /// The ACL that has the rules of `file` and the stored rules.
+    public ClusterAcl beside(Authorizer file) {
+        return file instanceof ClusterAcl both ? both : new ClusterAcl(file, this::version);
+    }
+
+    /// Says where the users and the secret of the node's users file are.
+    public void useUsersFile(Supplier<Registry> contents) {
+        usersFile = contents;
+    }
+
+    /// The users of the node's users file. A stored user hides the one of the same name.
+    public Map<String, UserEntry> usersOfFile() {
+        return usersFile.get().getUsersMap();
+    }
+
+    /// Whether a user may have this name.
+    public static boolean isUserName(String name) {
+        return USER.matcher(name).matches() && !RESERVED.contains(name);
+    }
+
+    /// Throws an `IllegalArgumentException` unless a user may have this name.
+    public static void requireUserName(String name) {
+        if (!isUserName(name)) {
+            throw new IllegalArgumentException(
+                    ("'%s' cannot be a user's name: it needs 1 to 63 letters, digits, dots,"
+                                    + " hyphens, underscores or @, begins with a letter or digit,"
+                                    + " and is not one of %s")
+                            .formatted(name, String.join(", ", RESERVED)));
+        }
+    }
+
+    /// Throws an `IllegalArgumentException` unless the cluster can honour `rule` exactly.
+    public static void requireValid(RuleEntry rule) {
+        RuleLines.check(rule);
+    }
+
+    /// Stores those of `rules` that are not stored yet.
+    public AccessChanged add(List<RuleEntry> rules, Subject caller) {
+        rules.forEach(RuleLines::check);
+        AccessChanged changed =
+                edit(all -> {
+                    Set<RuleEntry> union = new LinkedHashSet<>(all.getRulesList());
+                    union.addAll(rules);
+                    return all.toBuilder().clearRules().addAllRules(union).build();
+                });
+        audit(changed, caller, "added", rules);
+        List<String> warnings =
+                rules.stream()
+                        .flatMap(rule -> RuleLines.warning(rule).stream())
+                        .distinct()
+                        .toList();
+        warnings.forEach(warning -> logger.warn("{}", LogText.of(warning)));
+        return changed.toBuilder().addAllWarnings(warnings).build();
+    }
+
+    /// Removes `rules`, if they are stored.
+    public AccessChanged remove(Set<RuleEntry> rules, Subject caller) {
+        AccessChanged changed =
+                edit(all ->
+                        all.toBuilder()
+                                .clearRules()
+                                .addAllRules(
+                                        all.getRulesList().stream()
+                                                .filter(one -> !rules.contains(one))
+                                                .toList())
+                                .build());
+        audit(changed, caller, "removed", List.copyOf(rules));
+        return changed;
+    }
+
+    private static void audit(
+            AccessChanged changed, Subject caller, String verb, List<RuleEntry> rules) {
+        if (changed.getHasChanged()) {
+            for (RuleLine line : RuleLines.show(rules)) {
+                audit.info(
+                        "{} subject=\"{}\" rule=\"{}\"",
+                        verb,
+                        caller,
+                        LogText.of(
+                                String.join(
+                                        ", ",
+                                        line.getPrincipal(),
+                                        line.getObject(),
+                                        line.getAction())));
+            }
+        }
+    }
+
+    /// The registry with every change that was committed before this call.
+    public Registry current() {
+        return editor.get().current(Deadline.never());
+    }
+
+    /// Lets the idempotent `change` edit the user `name`: the stored one, or else that of the file,
+    /// or else one without credentials. A user that is left without credentials is deleted.
+    public AccessChanged changeUser(String name, UnaryOperator<UserEntry> change, Subject caller) {
+        requireUserName(name);
+        Registry file = usersFile.get();
+        UserEntry absent = UserEntry.newBuilder().setPasswordId(Passwords.newId()).build();
+        // With the file's secret, the salts of users that do not exist stay as they are.
+        String secret =
+                file.getSecret().isEmpty()
+                        ? HexFormat.of().formatHex(Passwords.random(SECRET_BYTES))
+                        : file.getSecret();
+        AccessChanged changed =
+                edit(all -> {
+                    UserEntry user =
+                            change.apply(
+                                    all.getUsersOrDefault(
+                                            name, file.getUsersOrDefault(name, absent)));
+                    return user.getCredentialsCount() == 0
+                            ? all.toBuilder().removeUsers(name).build()
+                            : all.toBuilder()
+                                    .putUsers(name, user)
+                                    .setSecret(all.getSecret().isEmpty() ? secret : all.getSecret())
+                                    .build();
+                });
+        if (changed.getHasChanged()) {
+            audit.info("changed subject=\"{}\" user=\"{}\"", caller, name);
+        }
+        return changed;
+    }
+
+    private AccessChanged edit(UnaryOperator<Registry> wanted) {
+        AccessChanged.Builder result = AccessChanged.newBuilder();
+        Registry edited =
+                editor.get()
+                        .edit(
+                                before -> {
+                                    Registry after = wanted.apply(before);
+                                    requireRoom(before, after);
+                                    result.setHasChanged(
+                                            result.getHasChanged() || !after.equals(before));
+                                    return after;
+                                },
+                                Deadline.never());
+        return result.addAllLaggingNodes(editor.get().awaitSpread(edited, Deadline.never()))
+                .build();
+    }
+
+    static void requireRoom(Registry before, Registry after) {
+        if (after.getSerializedSize() > Math.max(MAX_BYTES, before.getSerializedSize())) {
+            throw Rejection.failedPrecondition(
+                    "the stored users and rules would exceed %s bytes: delete some, or use prefixes"
+                            .formatted(MAX_BYTES));
+        }
+    }
+}
