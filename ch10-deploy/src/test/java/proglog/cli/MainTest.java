@@ -108,7 +108,7 @@ final class MainTest {
                     topic list --exclude-internal | shows no internal topics
                     group seek billing | use --reset with first, next, an offset or a time
                     group delete a b | name one group at a time, not 'a' and 'b'
-                    acl list | proglog user manages passwords
+                    acls list | proglog user manages passwords
                     cluster info | proglog rebalance spreads the partitions
                     group seek billing --to start | a time; it takes effect at once
                     """)

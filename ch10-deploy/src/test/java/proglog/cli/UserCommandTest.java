@@ -61,6 +61,9 @@ final class UserCommandTest {
         List<String> before = Files.readAllLines(file);
 
         succeed("passwd bob FILE");
+        assertThat(Files.readAllLines(file)).as("with the same password").isEqualTo(before);
+        assertThat(run("pen".getBytes(UTF_8), "passwd User:bob FILE").printed())
+                .contains(file.toString());
         assertThat(Files.readAllLines(file))
                 .containsAll(before.subList(0, 2))
                 .doesNotContain(before.get(2))
@@ -74,10 +77,9 @@ final class UserCommandTest {
     }
 
     @Test
-    void actsOnTheLocalClusterByDefault() throws IOException {
-        assertThat(run("add ann").printed()).contains("./proglog up", "--file");
+    void actsOnTheFileOfAStoppedLocalCluster() throws IOException {
         cli.directory().write(new ClusterPlan(1, 9400));
-        assertThat(succeed("list")).isEmpty();
+        assertThat(succeed("list")).contains("the local cluster is stopped");
 
         assertThat(succeed("add ann"))
                 .contains("bootstrap.servers=127.0.0.1:9405", "policy.csv", "ca.pem");

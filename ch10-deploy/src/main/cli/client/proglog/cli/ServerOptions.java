@@ -104,6 +104,18 @@ class ServerOptions implements LogConnection.Options {
         return running().isEmpty() ? at : "the local cluster in " + context.clusterDirectory();
     }
 
+    /// Whether an option or a variable names the server.
+    boolean namesAddress() {
+        return address.or(() -> context.variable("PROGLOG_ADDR")).isPresent();
+    }
+
+    /// Whether the target is the running local cluster, or some of its nodes.
+    boolean isLocal() throws IOException {
+        List<String> local = running().stream().map(LocalNode::address).toList();
+        return local.containsAll(
+                List.of(target().address().replace(Target.CLUSTER_SCHEME, "").split(",", -1)));
+    }
+
     /// `channel` with the headers that each call is to have.
     Channel withHeaders(Channel channel) {
         return ClientInterceptors.intercept(channel, ChannelOptions.attaching(headers));

@@ -153,6 +153,7 @@ public final class Main {
         commands.put("logs", () -> new LogsCommand(context));
         commands.put("certs", () -> CertsCommand.commandLine().setCommandName("certs"));
         commands.put("user", () -> UserCommand.commandLine(context));
+        commands.put("acl", () -> AclCommand.commandLine(context));
         commands.put(
                 "log",
                 () ->

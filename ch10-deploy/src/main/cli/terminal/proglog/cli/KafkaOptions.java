@@ -87,9 +87,7 @@ final class KafkaOptions {
 
     private static String ofCommands(String word) {
         return switch (word) {
-            case "acl", "acls" ->
-                    "permissions are lines of the ACL's policy.csv, which the nodes reload; proglog"
-                            + " user manages passwords";
+            case "acls" -> "proglog acl manages rules, and proglog user manages passwords";
             case "cluster", "brokers" ->
                     "proglog servers lists the nodes, and proglog rebalance spreads the partitions";
             default -> "";

@@ -13,7 +13,7 @@ import proglog.storage.DurableFiles;
 /// A users file on the disk, which nodes may read while it is changed. Immutable.
 ///
 /// @param path absolute
-record StoredUsers(Path path) {
+record UsersOnDisk(Path path) {
 
     /// Whether it exists and is not empty.
     boolean hasContents() throws IOException {

@@ -1,0 +1,148 @@
+package proglog.cli;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Function;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
+import proglog.VisibleText;
+import proglog.grpc.Failures;
+import proglog.grpc.NotPermittedException;
+import proglog.grpc.WaitNotice;
+import proglog.named.v1.AccessChanged;
+import proglog.named.v1.AccessGrpc;
+import proglog.named.v1.ChangeRulesRequest;
+import proglog.named.v1.ChangeUserRequest;
+import proglog.named.v1.ListAccessRequest;
+import proglog.named.v1.ListAccessResponse;
+import proglog.security.Authorizer;
+
+/// The users and rules of the cluster that a command addresses. Not thread-safe.
+final class ClusterAccess implements AutoCloseable {
+
+    private static final Duration CALL = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final ClusterConnection connection;
+    private final AccessGrpc.AccessBlockingStub calls;
+    private final String name;
+    private final String policy;
+    private final PrintWriter err;
+
+    private ClusterAccess(ServerOptions server, String name, String policy, PrintWriter err)
+            throws IOException {
+        this.connection = server.cluster();
+        this.calls = AccessGrpc.newBlockingStub(server.withHeaders(connection.channel()));
+        this.name = name;
+        this.policy = policy;
+        this.err = err;
+    }
+
+    static ClusterAccess connect(ServerOptions server, ClusterDirectory local, PrintWriter err)
+            throws IOException {
+        String policy =
+                server.isLocal() ? local.accessPolicy().toString() : "the nodes' acl-policy-file";
+        return new ClusterAccess(server, server.description(), policy, err);
+    }
+
+    /// Which cluster this is, for a message.
+    String name() {
+        return name;
+    }
+
+    ListAccessResponse list() {
+        Deadline end = Deadline.after(PATIENCE);
+        while (true) {
+            try {
+                return calls.withDeadlineAfter(CALL)
+                        .listAccess(ListAccessRequest.getDefaultInstance());
+            } catch (StatusRuntimeException failure) {
+                if (failure.getStatus().getCode() != Status.Code.UNAVAILABLE || !end.pause(PAUSE)) {
+                    throw explained(failure);
+                }
+            }
+        }
+    }
+
+    /// Like [#list], and tells the user if the result may be stale.
+    ListAccessResponse listToShow() {
+        ListAccessResponse all = list();
+        if (all.getIsStale()) {
+            note("no majority of the nodes has confirmed this list, so it may be stale");
+        }
+        return all;
+    }
+
+    /// Returns whether anything has changed.
+    boolean change(ChangeUserRequest request) {
+        return change(stub -> stub.changeUser(request));
+    }
+
+    /// Returns whether anything has changed.
+    boolean change(ChangeRulesRequest request) {
+        return change(stub -> stub.changeRules(request));
+    }
+
+    private boolean change(Function<AccessGrpc.AccessBlockingStub, AccessChanged> call) {
+        AccessChanged changed;
+        try {
+            changed = call.apply(calls.withDeadlineAfter(CALL));
+        } catch (StatusRuntimeException failure) {
+            throw mayHaveArrived(failure)
+                    ? new OutcomeUnknownException(
+                            "%s has not confirmed the change, and may still make it; run the command again"
+                                    .formatted(name),
+                            failure)
+                    : explained(failure);
+        }
+        changed.getWarningsList().forEach(warning -> note("warning: " + warning));
+        if (changed.getLaggingNodesCount() > 0) {
+            throw new OutcomeUnknownException(
+                    "%s has stored the change, but these nodes do not use it yet: %s"
+                            .formatted(name, String.join(", ", changed.getLaggingNodesList())));
+        }
+        return changed.getHasChanged();
+    }
+
+    // A node that rejects a call gives details.
+    private static boolean mayHaveArrived(StatusRuntimeException failure) {
+        return Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.CANCELLED)
+                        .contains(failure.getStatus().getCode())
+                && StatusProto.fromStatusAndTrailers(failure.getStatus(), failure.getTrailers())
+                                .getDetailsCount()
+                        == 0;
+    }
+
+    private RuntimeException explained(StatusRuntimeException failure) {
+        RuntimeException known = Failures.of(failure);
+        if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+            return new LogUnavailableException(
+                    "%s cannot store users and rules: upgrade all its nodes, or edit their files"
+                            .formatted(name));
+        }
+        return failure.getStatus().getCode() == Status.Code.PERMISSION_DENIED
+                ? new NotPermittedException(
+                        "%s; to allow it, add this line to %s: p, <name>, %s, manage"
+                                .formatted(known.getMessage(), policy, Authorizer.ACCESS),
+                        failure)
+                : known;
+    }
+
+    private void note(String text) {
+        WaitNotice.end();
+        err.println("proglog: " + VisibleText.line(text));
+        err.flush();
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}
