@@ -1,12 +1,12 @@
 package proglog.kafka;
 
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
@@ -85,35 +85,40 @@ record UsersApi(StoredAccess stored) {
     AlterUserScramCredentialsResponseData alter(
             AlterUserScramCredentialsRequestData request, Caller caller) {
         caller.requireToAlterCluster();
-        Map<String, Runnable> changes = new HashMap<>();
-        request.deletions().forEach(one -> changes.put(one.name(), () -> delete(one, caller)));
-        request.upsertions().forEach(one -> changes.put(one.name(), () -> upsert(one, caller)));
+        Map<String, List<Supplier<Runnable>>> changes = new LinkedHashMap<>();
+        for (ScramCredentialDeletion one : request.deletions()) {
+            changes.computeIfAbsent(one.name(), _ -> new ArrayList<>())
+                    .add(() -> deletion(one, caller));
+        }
+        for (ScramCredentialUpsertion one : request.upsertions()) {
+            changes.computeIfAbsent(one.name(), _ -> new ArrayList<>())
+                    .add(() -> upsertion(one, caller));
+        }
         var response = new AlterUserScramCredentialsResponseData();
-        counts(
-                        Stream.concat(
-                                request.deletions().stream().map(ScramCredentialDeletion::name),
-                                request.upsertions().stream().map(ScramCredentialUpsertion::name)))
-                .forEach((name, count) -> {
-                    ApiError error =
-                            count > 1
-                                    ? new ApiError(
-                                            Errors.DUPLICATE_RESOURCE,
-                                            "a request can change only one credential of a"
-                                                    + " user; send one request for each"
-                                                    + " mechanism")
-                                    : KafkaErrors.ofTopic(
-                                            Objects.requireNonNull(changes.get(name)));
-                    response.results()
-                            .add(
-                                    new AlterUserScramCredentialsResult()
-                                            .setUser(name)
-                                            .setErrorCode(error.error().code())
-                                            .setErrorMessage(error.message()));
-                });
+        for (var ofUser : changes.entrySet()) {
+            ApiError error = KafkaErrors.ofTopic(() -> make(ofUser.getValue()));
+            response.results()
+                    .add(
+                            new AlterUserScramCredentialsResult()
+                                    .setUser(ofUser.getKey())
+                                    .setErrorCode(error.error().code())
+                                    .setErrorMessage(error.message()));
+        }
         return response;
     }
 
-    private void delete(ScramCredentialDeletion asked, Caller caller) {
+    // As in Kafka, a fault of a user's first change is reported before a second change is.
+    private static void make(List<Supplier<Runnable>> changes) {
+        Runnable validated = changes.getFirst().get();
+        if (changes.size() > 1) {
+            throw Errors.DUPLICATE_RESOURCE.exception(
+                    "a request can change only one credential of a user; send one request for each"
+                            + " mechanism");
+        }
+        validated.run();
+    }
+
+    private Runnable deletion(ScramCredentialDeletion asked, Caller caller) {
         if (asked.name().isEmpty()) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception("a user needs a name");
         }
@@ -128,28 +133,34 @@ record UsersApi(StoredAccess stored) {
                     "this node's users file has the user: first delete it from every node's file,"
                             + " with proglog user delete --file");
         }
-        var _ =
-                stored.changeUser(
-                        asked.name(), user -> without(user, mechanism).build(), caller.subject());
+        return () -> {
+            var _ =
+                    stored.changeUser(
+                            asked.name(),
+                            user -> without(user, mechanism).build(),
+                            caller.subject());
+        };
     }
 
-    private void upsert(ScramCredentialUpsertion asked, Caller caller) {
+    private Runnable upsertion(ScramCredentialUpsertion asked, Caller caller) {
         try {
             StoredAccess.requireUserName(asked.name());
         } catch (IllegalArgumentException invalid) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception(invalid.getMessage());
         }
         Credential credential = credential(asked);
-        var _ =
-                stored.changeUser(
-                        asked.name(),
-                        user ->
-                                user.getCredentialsList().contains(credential)
-                                        ? user
-                                        : without(user, credential.getMechanism())
-                                                .addCredentials(credential)
-                                                .build(),
-                        caller.subject());
+        return () -> {
+            var _ =
+                    stored.changeUser(
+                            asked.name(),
+                            user ->
+                                    user.getCredentialsList().contains(credential)
+                                            ? user
+                                            : without(user, credential.getMechanism())
+                                                    .addCredentials(credential)
+                                                    .build(),
+                            caller.subject());
+        };
     }
 
     private static Credential credential(ScramCredentialUpsertion asked) {
