@@ -76,7 +76,10 @@ final class Catalogue {
             return after.setRegistry(
                             RegistryChanges.after(
                                     before.getRegistry(), change.getRegistry(), index))
-                    .setFormat(Math.max(before.getFormat(), ClusterFormat.REGISTRY))
+                    .setFormat(
+                            Math.max(
+                                    before.getFormat(),
+                                    Math.max(ClusterFormat.REGISTRY, change.getFormat())))
                     .build();
         }
         if (change.hasReseed()) {

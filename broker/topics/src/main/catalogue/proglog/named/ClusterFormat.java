@@ -21,8 +21,14 @@ final class ClusterFormat {
     /// The catalogue has a registry of nodes, users and rules.
     static final int REGISTRY = 4;
 
+    /// Partitions and the groups' partition store transactions.
+    static final int TRANSACTIONS = 5;
+
+    /// The groups' partition stores groups of the consumer protocol of KIP-848.
+    static final int EPOCH_GROUPS = 6;
+
     /// The newest format that this node reads.
-    static final int OWN = REGISTRY;
+    static final int OWN = EPOCH_GROUPS;
 
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";

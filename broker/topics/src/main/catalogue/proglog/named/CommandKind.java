@@ -15,6 +15,8 @@ import proglog.Bytes;
 /// | 6 | `kafka:groups` | a change of a group | the [GroupStore] |
 /// | 7 | a partition | a trim offset | the greatest one |
 /// | 8 | the default log | a change of the catalogue's registry | the registry |
+/// | 9 | a partition | the beginning or the end of a transaction | open transactions and aborted offsets |
+/// | 10 | `kafka:groups` | a change of a transactional id | all transactional ids |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;
@@ -22,6 +24,8 @@ final class CommandKind {
     static final byte GROUPS = 6;
     static final byte TRIM = 7;
     static final byte REGISTRY = 8;
+    static final byte MARKER = 9;
+    static final byte TRANSACTIONS = 10;
 
     private CommandKind() {}
 

@@ -10,8 +10,8 @@ import proglog.named.v1.Change;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RegistryChange;
 
-/// Reads and changes the registry from any node. It is the gate of [ClusterFormat#REGISTRY].
-/// Thread-safe.
+/// Reads and changes the registry from any node. It is the gate of [ClusterFormat#REGISTRY], and of
+/// all later formats. Thread-safe.
 record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
 
     private static final Duration SPREAD = Duration.ofSeconds(3);
@@ -29,13 +29,49 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
 
     /// Whether all nodes read the registry, by their last reports. Does not block.
     boolean isWritable() {
-        return known().getRevision() != 0 || (!reports.nodes().isEmpty() && lagging().isEmpty());
+        return mayUse(ClusterFormat.REGISTRY);
     }
 
-    private List<Map.Entry<String, Integer>> lagging() {
+    /// Whether the cluster uses `format`, or all nodes read it. Does not block.
+    boolean mayUse(int format) {
+        return uses(format) || (!reports.nodes().isEmpty() && lagging(format).isEmpty());
+    }
+
+    private boolean uses(int format) {
+        return editor.catalogue().state().getFormat() >= format;
+    }
+
+    /// Records in the catalogue that the cluster uses `format`, so that no older node can join it.
+    /// Call this before the first write of that format. It is rejected until all nodes are
+    /// upgraded.
+    ///
+    /// @param what needs the format, for the message of that rejection
+    void use(int format, String what, Deadline deadline) {
+        if (uses(format)) {
+            return;
+        }
+        require(format, what);
+        var _ =
+                editor.converge(
+                        "the format",
+                        all ->
+                                Optional.of(
+                                                Change.newBuilder()
+                                                        .setRegistry(
+                                                                RegistryChange.newBuilder()
+                                                                        .setRevision(
+                                                                                all.getRegistry()
+                                                                                        .getRevision()))
+                                                        .setFormat(format)
+                                                        .build())
+                                        .filter(_ -> all.getFormat() < format),
+                        deadline);
+    }
+
+    private Optional<Map.Entry<String, Integer>> lagging(int format) {
         return reports.formatsOfAll().entrySet().stream()
-                .filter(node -> node.getValue() < ClusterFormat.REGISTRY)
-                .toList();
+                .filter(node -> node.getValue() < format)
+                .findFirst();
     }
 
     /// Edits the registry until `wanted` makes no more changes, and returns the result. So `wanted`
@@ -53,24 +89,25 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
         if (RegistryChanges.isEmpty(change)) {
             return Optional.empty();
         }
-        requireWritable();
+        require(ClusterFormat.REGISTRY, "users, rules or nodes");
         return Optional.of(Change.newBuilder().setRegistry(change).build());
     }
 
-    private void requireWritable() {
-        if (isWritable()) {
+    private void require(int format, String what) {
+        if (mayUse(format)) {
             return;
         }
         var _ = reports.askAll();
-        for (Map.Entry<String, Integer> node : lagging()) {
-            throw Rejection.failedPrecondition(
-                    (node.getValue() < 0
-                                            ? "%s does not say whether it is upgraded: all nodes"
-                                                    + " must be up"
-                                            : "%s is of an earlier version: upgrade all nodes")
-                                    .formatted(node.getKey())
-                            + " before the cluster first stores users, rules or nodes");
-        }
+        lagging(format)
+                .ifPresent(node -> {
+                    String problem =
+                            node.getValue() < 0
+                                    ? "does not say whether it is upgraded: all nodes must be up"
+                                    : "is of an earlier version: upgrade all nodes";
+                    throw Rejection.failedPrecondition(
+                            "%s %s before the cluster first stores %s"
+                                    .formatted(node.getKey(), problem, what));
+                });
     }
 
     /// Waits some seconds at most until each node that is up knows `registry`. Returns the names of
