@@ -75,20 +75,28 @@ final class SnapshotFiles {
             List<String> logs = names.stream().filter(name -> !name.equals(STATE)).toList();
 
             log.staged().stage(source, logs, index, term, state.nextOffset());
-        } else if (state.isCompacted() && log.front().compacted().isEmpty()) {
+        } else if (state.isCompacted()) {
             adoptCompacted(source);
         }
         return SnapshotState.content(file);
     }
 
-    // If the log has lost its file, it would otherwise look as if retention had deleted those
-    // records.
+    // The snapshot's state may rely on all that its compacted part has removed. And if the log has
+    // lost its file, it would otherwise look as if retention had deleted those records.
     private void adoptCompacted(Path source) throws IOException {
+        Optional<SealedStore> own = log.front().compacted();
+        if (own.isPresent()) {
+            try (SealedStore offered = SealedStore.open(source.resolve(SealedStore.NAME))) {
+                if (offered.offsets().next() <= own.get().offsets().next()) {
+                    return;
+                }
+            }
+        }
 
         Path link = log.front().file().resolveSibling(SealedStore.NAME + ".tmp");
         Files.deleteIfExists(link);
         Files.createLink(link, source.resolve(SealedStore.NAME));
-        if (!log.front().replace(log, Optional.empty(), link)) {
+        if (!log.front().replace(log, own, link)) {
             Files.delete(link);
         }
     }
