@@ -4,6 +4,7 @@ import static proglog.security.AccessModel.UNKNOWN_SUBJECT;
 import static proglog.security.Authorizer.EVERYTHING;
 import static proglog.security.Authorizer.GROUPS;
 import static proglog.security.Authorizer.LOGS;
+import static proglog.security.Authorizer.TRANSACTIONS;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ record PolicyLine(AccessModel model, List<String> values) {
                     "denies nothing: write the model's effect as e = some(where (p.eft == allow))"
                             + " && !some(where (p.eft == deny))");
         }
-        if (object().matches("(logs|groups)/[-\\w.]+")
+        if (object().matches("(logs|groups|transactions)/[-\\w.]+")
                 && actions(object()).stream()
                         .anyMatch(action ->
                                 engine.matches(UNKNOWN_SUBJECT, object() + "x", action))) {
@@ -84,14 +85,17 @@ record PolicyLine(AccessModel model, List<String> values) {
         }
     }
 
-    // Tries the cluster, and the log and the group whose names are nearest to its object.
+    // Tries the cluster, and the log, the group and the transactional id whose names are nearest to
+    // its object.
     private boolean matchesARequest(CasbinEngine engine, String subject) {
         String name = name().replace('*', 'x');
         String log = name.replaceAll("[^-\\w.]", "x").replaceFirst("^\\.{0,2}$", "x");
+        String other = !name.isEmpty() && name.length() <= MAX_GROUP_NAME ? name : "x";
         return Stream.of(
                         EVERYTHING,
                         LOGS + (log.length() <= MAX_LOG_NAME ? log : "x"),
-                        GROUPS + (!name.isEmpty() && name.length() <= MAX_GROUP_NAME ? name : "x"))
+                        GROUPS + other,
+                        TRANSACTIONS + other)
                 .anyMatch(object ->
                         actions(object).stream()
                                 .anyMatch(action -> engine.matches(subject, object, action)));
@@ -102,6 +106,9 @@ record PolicyLine(AccessModel model, List<String> values) {
         if (object.startsWith(LOGS)) {
             return List.of(Action.PRODUCE, Action.CONSUME, Action.MANAGE);
         }
+        if (object.startsWith(TRANSACTIONS)) {
+            return List.of(Action.PRODUCE);
+        }
         return object.startsWith(GROUPS)
                 ? List.of(Action.CONSUME, Action.MANAGE)
                 : List.of(Action.PRODUCE, Action.CONSUME, Action.INSPECT);
@@ -109,8 +116,13 @@ record PolicyLine(AccessModel model, List<String> values) {
 
     private String advice() {
         String object = object();
-        if (!object.equals(EVERYTHING) && !object.startsWith(LOGS) && !object.startsWith(GROUPS)) {
-            String kind = object.toLowerCase(Locale.ROOT).startsWith("group") ? GROUPS : LOGS;
+        if (!object.equals(EVERYTHING)
+                && Stream.of(LOGS, GROUPS, TRANSACTIONS).noneMatch(object::startsWith)) {
+            String lower = object.toLowerCase(Locale.ROOT);
+            String kind =
+                    lower.startsWith("group")
+                            ? GROUPS
+                            : lower.matches("transaction.*[/:].*") ? TRANSACTIONS : LOGS;
             return "write %s%s, or * for the default log".formatted(kind, name());
         }
         if (object.equals(LOGS + "kafka:groups")) {
@@ -126,8 +138,10 @@ record PolicyLine(AccessModel model, List<String> values) {
                     .formatted(MAX_LOG_NAME);
         }
         if (name().isEmpty() || name().length() > MAX_GROUP_NAME) {
-            return "write a name of 1 to %s characters after groups/, or *"
-                    .formatted(MAX_GROUP_NAME);
+            return "write a name of 1 to %s characters after %s, or *"
+                    .formatted(
+                            MAX_GROUP_NAME,
+                            object.startsWith(TRANSACTIONS) ? TRANSACTIONS : GROUPS);
         }
         List<String> actions = actions(object).stream().map(Action::policyName).toList();
         if (actions.contains(field("p_act"))) {

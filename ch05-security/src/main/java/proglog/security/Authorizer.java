@@ -17,6 +17,9 @@ public interface Authorizer {
     /// The prefix of a consumer group's ACL object, as in `groups/billing`.
     String GROUPS = "groups/";
 
+    /// The prefix of a transactional id's ACL object.
+    String TRANSACTIONS = "transactions/";
+
     /// The ACL object for what every client needs, such as the list of servers. A subject has
     /// access if it may perform the action on [#EVERYTHING], or any action on any named log.
     String ANYTHING = "(any log)";

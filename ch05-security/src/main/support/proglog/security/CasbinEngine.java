@@ -44,7 +44,8 @@ final class CasbinEngine {
                         .flatMap(List::stream)
                         .filter(field ->
                                 field.startsWith(Authorizer.LOGS)
-                                        || field.startsWith(Authorizer.GROUPS))
+                                        || field.startsWith(Authorizer.GROUPS)
+                                        || field.startsWith(Authorizer.TRANSACTIONS))
                         .filter(field -> !field.equals(Authorizer.ACCESS))
                         .map(pattern -> pattern.replace('*', 'x'))
                         .distinct()
@@ -100,6 +101,11 @@ final class CasbinEngine {
             return action == Action.MANAGE
                     && administrators.contains(subject)
                     && matches(subject, object, action);
+        }
+        // A pattern that was written for topics and groups grants no transactional id.
+        if (object.startsWith(Authorizer.TRANSACTIONS)
+                && logs.stream().noneMatch(one -> one.startsWith(Authorizer.TRANSACTIONS))) {
+            return false;
         }
         // An older model may match every object, which was harmless while there was only one.
         if (logs.isEmpty() && !object.equals(Authorizer.EVERYTHING) && object.contains("/")) {
