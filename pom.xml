@@ -130,6 +130,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
     <protobuf.version>3.25.9</protobuf.version>
+    <re2j.version>1.8</re2j.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>
     <selenium.version>4.52.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -286,6 +287,11 @@
         <groupId>dev.proglog</groupId>
         <artifactId>ch10-logs</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <!-- The port for Kafka uses classes of it that are no public API. The three codecs are those that it is built with. -->
       <dependency>

@@ -24,8 +24,16 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
@@ -130,6 +138,7 @@
             <configuration>
               <sources>
                 <source>src/main/admin</source>
+                <source>src/main/transactions</source>
                 <source>src/main/groups</source>
                 <source>src/main/produce</source>
                 <source>src/main/fetch</source>

@@ -153,6 +153,7 @@
                 <source>src/main/cluster</source>
                 <source>src/main/compaction</source>
                 <source>src/main/partition</source>
+                <source>src/main/transactions</source>
                 <source>src/main/producers</source>
                 <source>src/main/groups</source>
                 <source>src/main/batches</source>

@@ -463,10 +463,6 @@ final class KafkaPortTest {
     @Test
     void refusesWhatItDoesNotHaveWithAnErrorThatIsFinal() throws Exception {
         fill(1, 1);
-        try (var producer = kafka.producer("root", "transactional.id", "t")) {
-            assertThatThrownBy(producer::initTransactions)
-                    .hasStackTraceContaining("TransactionalIdAuthorizationException");
-        }
 
         try (var consumer =
                 kafka.consumer("root", "group.id", "newer", "group.protocol", "consumer")) {

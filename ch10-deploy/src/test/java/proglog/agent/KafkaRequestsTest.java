@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
-import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -233,7 +233,7 @@ final class KafkaRequestsTest {
 
             assertThat(bad.receive().errorCounts()).containsOnlyKeys(Errors.NONE);
             assertThat(bad.isEnded()).isTrue();
-            assertThat(good.call(new ListTransactionsRequestData(), 0).errorCounts())
+            assertThat(good.call(new DescribeDelegationTokenRequestData(), 1).errorCounts())
                     .containsOnlyKeys(Errors.UNSUPPORTED_VERSION);
             assertThat(good.newProducer()).isPositive();
         }

@@ -33,6 +33,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.jspecify.annotations.Nullable;
 
 /// Sends single requests of Kafka's protocol, as no client would. For one thread only.
 final class RawKafka implements AutoCloseable {
@@ -121,8 +122,16 @@ final class RawKafka implements AutoCloseable {
     }
 
     void produce(String topic, MemoryRecords batch, int acks) throws IOException {
+        produce(topic, batch, acks, null);
+    }
+
+    void produce(String topic, MemoryRecords batch, int acks, @Nullable String transactionalId)
+            throws IOException {
         ProduceRequestData request =
-                new ProduceRequestData().setAcks((short) acks).setTimeoutMs(60_000);
+                new ProduceRequestData()
+                        .setTransactionalId(transactionalId)
+                        .setAcks((short) acks)
+                        .setTimeoutMs(60_000);
         request.topicData()
                 .add(
                         new ProduceRequestData.TopicProduceData()

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +54,49 @@ final class RewrittenHistoryTest {
     @AfterEach
     void stop() {
         agents.close();
+    }
+
+    @Test
+    void aRestoreAbortsAnOpenTransactionAndGivesItsIdANewProducerId() throws Exception {
+        Path backup = folder.resolve("backup");
+        try (Proglog root = agents.connect("root");
+                Admin admin = kafka.admin("root");
+                var before =
+                        kafka.producer(
+                                "root",
+                                "transactional.id",
+                                "app",
+                                "transaction.timeout.ms",
+                                600_000);
+                var after = kafka.producer("root", "transactional.id", "app");
+                var consumer = kafka.consumer("root", "isolation.level", "read_committed")) {
+            root.logs().create("orders");
+            before.initTransactions();
+            before.beginTransaction();
+            send(before, "undecided", 2);
+            long producerId =
+                    admin.describeTransactions(List.of("app")).all().get().get("app").producerId();
+            Backup.write(root.channel(), backup);
+            restore(backup, "first");
+
+            try (var plain = kafka.producer("root")) {
+                send(plain, "plain", 1);
+            }
+            consumer.assign(List.of(ORDERS));
+            assertThat(TestKafka.take(consumer, 1))
+                    .map(ConsumerRecord::value)
+                    .containsExactly("plain-0");
+            assertThatThrownBy(before::commitTransaction)
+                    .isInstanceOf(ProducerFencedException.class);
+            after.initTransactions();
+            assertThat(
+                            admin.describeTransactions(List.of("app"))
+                                    .all()
+                                    .get()
+                                    .get("app")
+                                    .producerId())
+                    .isNotEqualTo(producerId);
+        }
     }
 
     @Test

@@ -249,10 +249,13 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 new FindCoordinatorResponseData().setNodeId(-1).setPort(-1);
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
-                    if (request.keyType() != FindCoordinatorRequest.CoordinatorType.GROUP.id()) {
-                        throw KafkaErrors.transaction();
+                    if (request.keyType()
+                            == FindCoordinatorRequest.CoordinatorType.TRANSACTION.id()) {
+                        caller.requireToSeeTransaction(request.key());
+                        topics.transactions().enable(Deadline.after(ELECTION));
+                    } else {
+                        caller.requireToSeeGroup(request.key());
                     }
-                    caller.requireToSeeGroup(request.key());
                     String node =
                             topics.coordinator(Deadline.after(ELECTION))
                                     .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)

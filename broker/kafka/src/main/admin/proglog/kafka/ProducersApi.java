@@ -1,7 +1,9 @@
 package proglog.kafka;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
@@ -47,6 +49,11 @@ record ProducersApi(Topics topics) {
     }
 
     private static List<ProducerState> producers(Partition partition, Deadline deadline) {
+        Map<Long, Long> starts = new HashMap<>();
+        partition.transactions().open().stream()
+                .filter(open -> open.getOffsetsCount() > 0)
+                .forEach(open ->
+                        starts.put(open.getBegin().getProducer().getId(), open.getOffsets(0)));
         return partition.producers().stream()
                 .map(one ->
                         new ProducerState()
@@ -54,6 +61,7 @@ record ProducersApi(Topics topics) {
                                 .setProducerEpoch(one.epoch())
                                 .setLastSequence(one.lastSequence())
                                 .setLastTimestamp(timestamp(partition, one.lastOffset(), deadline))
+                                .setCurrentTxnStartOffset(starts.getOrDefault(one.id(), -1L))
                                 .setCoordinatorEpoch(-1))
                 .toList();
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -38,13 +39,20 @@ record FetchApi(Topics topics, MemoryPool budget) {
         private final String topic;
         private final FetchPartition asked;
         private final boolean readsZstd;
+        private final boolean readsCommitted;
         private final PartitionData result;
         private final FetchMemory memory;
         private Optional<Partition> partition = Optional.empty(); // empty after an error
         private long counted; // the records up to this offset have `waiting` bytes
         private long waiting;
 
-        PartitionFetch(String topic, FetchPartition asked, short version, FetchMemory memory) {
+        PartitionFetch(
+                String topic,
+                FetchPartition asked,
+                short version,
+                boolean readsCommitted,
+                FetchMemory memory) {
+            this.readsCommitted = readsCommitted;
             this.memory = memory;
             this.readsZstd = version >= ZSTD_VERSION;
             this.topic = topic;
@@ -84,13 +92,16 @@ record FetchApi(Topics topics, MemoryPool budget) {
             if (asked.fetchOffset() > held.next()) {
                 held = OffsetsApi.confirmed(partition);
             }
+            long stable = partition.transactions().stableOffset(held);
             result.setLogStartOffset(held.first())
                     .setHighWatermark(held.next())
-                    .setLastStableOffset(held.next());
+                    .setLastStableOffset(stable);
             if (asked.fetchOffset() < held.first() || asked.fetchOffset() > held.next()) {
                 throw Errors.OFFSET_OUT_OF_RANGE.exception();
             }
-            return new OffsetRange(asked.fetchOffset(), held.next());
+            return new OffsetRange(
+                    asked.fetchOffset(),
+                    readsCommitted ? Math.max(asked.fetchOffset(), stable) : held.next());
         }
 
         /// Counts the unread bytes of this partition, up to `enough`.
@@ -118,11 +129,10 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
 
         private FetchedRecords records(OffsetRange offsets, int bytes, boolean takesOne) {
-            return FetchedRecords.read(
-                    partition.orElseThrow(),
-                    offsets,
-                    new FetchedRecords.Room(bytes, takesOne, readsZstd),
-                    memory);
+            var room = new FetchedRecords.Room(bytes, takesOne, readsZstd);
+            return readsCommitted
+                    ? FetchedRecords.readCommitted(partition.orElseThrow(), offsets, room, memory)
+                    : FetchedRecords.read(partition.orElseThrow(), offsets, room, memory);
         }
 
         void ifOpen(Consumer<Partition> work) {
@@ -151,7 +161,12 @@ record FetchApi(Topics topics, MemoryPool budget) {
             response.responses().add(ofTopic);
             for (FetchPartition partition : topic.partitions()) {
                 PartitionFetch fetch =
-                        new PartitionFetch(topic.topic(), partition, request.version(), memory);
+                        new PartitionFetch(
+                                topic.topic(),
+                                partition,
+                                request.version(),
+                                asked.isolationLevel() == IsolationLevel.READ_COMMITTED.id(),
+                                memory);
                 fetch.attempt(() -> fetch.open(connection));
                 ofTopic.partitions().add(fetch.result);
                 fetches.add(fetch);

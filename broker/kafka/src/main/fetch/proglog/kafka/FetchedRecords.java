@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.OffsetRange;
+import proglog.named.Committed;
 import proglog.named.Partition;
 
 /// Consecutive batches of one partition, collected for a Fetch response. Not thread-safe.
@@ -27,9 +29,12 @@ final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Rea
     /// @param readsZstd whether the consumer's version of the protocol allows that codec
     record Room(int bytes, boolean takesOne, boolean readsZstd) {}
 
+    private static final int SKIPPED_IN_A_READ = 1000;
+
     private record Piece(long offset, ByteBuffer bytes) {}
 
     private final OffsetRange wanted;
+    private final Committed committed;
     private final Room room;
     private final int epoch;
     private final List<Piece> batches = new ArrayList<>();
@@ -40,7 +45,8 @@ final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Rea
     private long next;
     private long records;
 
-    private FetchedRecords(OffsetRange wanted, Room room, int epoch) {
+    private FetchedRecords(OffsetRange wanted, Committed committed, Room room, int epoch) {
+        this.committed = committed;
         this.wanted = wanted;
         this.room = room;
         this.epoch = epoch;
@@ -51,10 +57,55 @@ final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Rea
     /// is valid until `memory` is closed.
     static FetchedRecords read(
             Partition partition, OffsetRange offsets, Room room, FetchMemory memory) {
-        FetchedRecords fetched = new FetchedRecords(offsets, room, partition.history().epoch());
-        partition.read(offsets, fetched, memory::lend);
+        return read(partition, offsets, new Committed(offsets.next(), List.of()), room, memory);
+    }
+
+    /// The same for a `read_committed` consumer, which gets no aborted record.
+    static FetchedRecords readCommitted(
+            Partition partition, OffsetRange offsets, Room room, FetchMemory memory) {
+        return read(
+                partition,
+                offsets,
+                partition.transactions().committedFrom(offsets.first()),
+                room,
+                memory);
+    }
+
+    private static FetchedRecords read(
+            Partition partition,
+            OffsetRange offsets,
+            Committed committed,
+            Room room,
+            FetchMemory memory) {
+        FetchedRecords fetched =
+                new FetchedRecords(offsets, committed, room, partition.history().epoch());
+        boolean hasRoom = committed.abortedAt(offsets.first()).map(fetched::skip).orElse(true);
+        long end = Math.min(offsets.next(), committed.end());
+        if (hasRoom && fetched.next < end) {
+            partition.read(new OffsetRange(fetched.next, end), fetched, memory::lend);
+        }
         fetched.endRun();
         return fetched;
+    }
+
+    // Returns whether the marker for the `aborted` records has found room.
+    private boolean skip(OffsetRange aborted) {
+        long end = Math.min(aborted.next(), wanted.next());
+        if (next < end) {
+            endRun();
+            ByteBuffer marker = AbortMarker.batch();
+            if (!fits(marker.remaining())) {
+                return false;
+            }
+            add(new Piece(end - 1, marker));
+            next = end;
+        }
+        return true;
+    }
+
+    // A long run is not read in vain: the consumer's next request begins after it.
+    private boolean skipFrom(long offset, OffsetRange aborted) {
+        return skip(aborted) && aborted.next() - offset <= SKIPPED_IN_A_READ;
     }
 
     @Override
@@ -72,6 +123,10 @@ final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Rea
 
     @Override
     public boolean addBatch(OffsetRange offsets, Bytes batch) {
+        Optional<OffsetRange> aborted = committed.abortedAt(offsets.first());
+        if (aborted.isPresent()) {
+            return skipFrom(offsets.next(), aborted.get());
+        }
         endRun();
         if (fits(batch.length())) {
             add(new Piece(offsets.first(), batch.asByteBuffer()));
@@ -83,6 +138,10 @@ final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Rea
 
     @Override
     public boolean addEnvelope(LogRecord record) {
+        Optional<OffsetRange> aborted = committed.abortedAt(record.offset());
+        if (aborted.isPresent()) {
+            return skipFrom(record.offset(), aborted.get());
+        }
         long appendTime = Envelopes.appendTime(record);
         if (appendTime != runAppendTime) {
             endRun();

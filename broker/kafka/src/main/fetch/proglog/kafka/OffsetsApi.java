@@ -1,6 +1,7 @@
 package proglog.kafka;
 
 import java.util.Optional;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -108,7 +109,11 @@ record OffsetsApi(Topics topics) {
                                             KafkaErrors.led(
                                                     topics, topic.name(), asked.partitionIndex()),
                                             asked.currentLeaderEpoch());
-                            find(partition, asked.timestamp(), result);
+                            find(
+                                    partition,
+                                    asked.timestamp(),
+                                    request.isolationLevel() == IsolationLevel.READ_COMMITTED.id(),
+                                    result);
                             if (version >= HAS_EPOCH_FROM && result.offset() >= 0) {
                                 result.setLeaderEpoch(partition.history().epoch());
                             }
@@ -132,8 +137,16 @@ record OffsetsApi(Topics topics) {
         }
     }
 
-    private static void find(Partition partition, long time, ListOffsetsPartitionResponse result) {
-        OffsetRange held = confirmed(partition);
+    private static void find(
+            Partition partition,
+            long time,
+            boolean readsCommitted,
+            ListOffsetsPartitionResponse result) {
+        OffsetRange all = confirmed(partition);
+        OffsetRange held =
+                readsCommitted
+                        ? new OffsetRange(all.first(), partition.transactions().stableOffset(all))
+                        : all;
         if (time == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
             result.setOffset(held.first());
         } else if (time == ListOffsetsRequest.LATEST_TIMESTAMP) {

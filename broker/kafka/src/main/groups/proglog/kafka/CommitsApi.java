@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
@@ -32,6 +34,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.named.GroupStore;
 import proglog.named.History;
@@ -52,9 +55,11 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
 
     OffsetCommitResponseData commit(OffsetCommitRequestData asked, Caller caller) {
         GroupsApi.requireForCommits(asked.groupId(), caller);
-        if (asked.topics().stream().anyMatch(this::lacksAPartition)) {
-            var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
-        }
+        asked.topics()
+                .forEach(topic ->
+                        learnOf(
+                                topic.name(),
+                                topic.partitions().stream().mapToInt(one -> one.partitionIndex())));
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         Group.Builder change = Group.newBuilder().setName(asked.groupId());
         List<OffsetCommitResponsePartition> known = new ArrayList<>();
@@ -70,7 +75,15 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                         KafkaErrors.ofGroup(() -> {
                             long id = id(topic.name(), partition.partitionIndex(), caller);
                             known.add(result);
-                            change.putCommits(id, commit(partition, asked.retentionTimeMs()));
+                            change.putCommits(
+                                    id,
+                                    commit(
+                                                    partition.committedOffset(),
+                                                    partition.committedLeaderEpoch(),
+                                                    partition.committedMetadata())
+                                            .setRetentionMillis(
+                                                    Math.max(0, asked.retentionTimeMs()))
+                                            .build());
                         });
                 ofTopic.partitions().add(result.setErrorCode(error.error().code()));
             }
@@ -86,25 +99,25 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         return response;
     }
 
-    private boolean lacksAPartition(OffsetCommitRequestData.OffsetCommitRequestTopic asked) {
-        int count = topics.partitions(asked.name()).size();
-        return asked.partitions().stream().anyMatch(one -> one.partitionIndex() >= count);
+    /// Refreshes the catalogue if it lacks one of these partitions of `topic`.
+    void learnOf(String topic, IntStream partitions) {
+        int count = topics.partitions(topic).size();
+        if (partitions.anyMatch(index -> index >= count)) {
+            var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
+        }
     }
 
-    private static Commit commit(
-            OffsetCommitRequestData.OffsetCommitRequestPartition asked, long retentionMillis) {
-        String metadata = Objects.requireNonNullElse(asked.committedMetadata(), "");
+    static Commit.Builder commit(long offset, int leaderEpoch, @Nullable String sent) {
+        String metadata = Objects.requireNonNullElse(sent, "");
         if (metadata.length() > Limits.COMMIT_METADATA_CHARACTERS) {
             throw Errors.OFFSET_METADATA_TOO_LARGE.exception(
                     "offset metadata is limited to %s characters; store the rest elsewhere"
                             .formatted(Limits.COMMIT_METADATA_CHARACTERS));
         }
         return Commit.newBuilder()
-                .setOffset(asked.committedOffset())
-                .setLeaderEpoch(asked.committedLeaderEpoch())
-                .setMetadata(metadata)
-                .setRetentionMillis(Math.max(0, retentionMillis))
-                .build();
+                .setOffset(offset)
+                .setLeaderEpoch(leaderEpoch)
+                .setMetadata(metadata);
     }
 
     private static CompletableFuture<?> store(
@@ -143,7 +156,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         return commit.getOffset() == before.getOffset() ? History.epochOf(before) : present;
     }
 
-    private static void requireRoom(
+    static void requireRoom(
             Coordinator.Term led, Group stored, Group.Builder change, boolean isOfAMember) {
         long growth =
                 change.getCommitsMap().entrySet().stream()
@@ -177,7 +190,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         var _ = Deadline.after(Limits.PATIENCE).await(done);
     }
 
-    private long id(String topic, int partition, Caller caller) {
+    long id(String topic, int partition, Caller caller) {
         caller.requireOnTopic(topic, Action.CONSUME);
         return topics.partition(topic, partition)
                 .orElseThrow(() -> KafkaErrors.unknown(topics))
@@ -190,15 +203,20 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         }
         Map<String, OffsetFetchResponseGroup> groups = new LinkedHashMap<>();
         for (OffsetFetchRequestGroup group : asked.groups()) {
-            groups.computeIfAbsent(group.groupId(), _ -> fetch(group, caller));
+            groups.computeIfAbsent(
+                    group.groupId(), _ -> fetch(group, asked.requireStable(), caller));
         }
         return new OffsetFetchResponseData().setGroups(List.copyOf(groups.values()));
     }
 
     // The library converts to and from the last version that has one group.
-    private OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup group, Caller caller) {
+    private OffsetFetchResponseGroup fetch(
+            OffsetFetchRequestGroup group, boolean requiresStable, Caller caller) {
         short version = HAS_GROUPS_FROM - 1;
-        var alone = new OffsetFetchRequestData().setGroups(List.of(group));
+        var alone =
+                new OffsetFetchRequestData()
+                        .setGroups(List.of(group))
+                        .setRequireStable(requiresStable);
         var asked = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
         return new OffsetFetchResponse(fetchOne(asked, version, caller), version)
                 .group(group.groupId());
@@ -209,12 +227,18 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     private OffsetFetchResponseData fetchOne(
             OffsetFetchRequestData asked, short version, Caller caller) {
         Map<Long, Commit> commits = new HashMap<>();
+        Set<Long> pending = new HashSet<>();
         Errors error =
                 KafkaErrors.ofGroup(
                                 () -> {
                                     caller.requireToSeeGroup(asked.groupId());
                                     GroupStore store = coordinator.with(Coordinator.Term::store);
                                     await(store.consensus().barrier());
+                                    if (asked.requireStable()) {
+                                        pending.addAll(
+                                                topics.transactions()
+                                                        .pendingOffsets(asked.groupId()));
+                                    }
                                     commits.putAll(
                                             store.groups()
                                                     .getOrDefault(
@@ -238,9 +262,15 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                             new OffsetFetchResponseTopic().setName(topic);
                     response.topics().add(ofTopic);
                     for (int index : partitions) {
+                        boolean isPending =
+                                own == Errors.NONE
+                                        && topics.partition(topic, index)
+                                                .filter(partition ->
+                                                        pending.contains(partition.getId()))
+                                                .isPresent();
                         Commit commit =
                                 topics.partition(topic, index)
-                                        .filter(_ -> own == Errors.NONE)
+                                        .filter(_ -> own == Errors.NONE && !isPending)
                                         .filter(partition -> commits.containsKey(partition.getId()))
                                         .map(partition ->
                                                 History.of(partition)
@@ -255,7 +285,12 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                                 .setCommittedOffset(commit.getOffset())
                                                 .setCommittedLeaderEpoch(commit.getLeaderEpoch())
                                                 .setMetadata(commit.getMetadata())
-                                                .setErrorCode(own.code()));
+                                                .setErrorCode(
+                                                        (isPending
+                                                                        ? Errors
+                                                                                .UNSTABLE_OFFSET_COMMIT
+                                                                        : own)
+                                                                .code()));
                     }
                 });
         return response;

@@ -1,6 +1,7 @@
 package proglog.kafka;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +11,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
@@ -162,6 +165,23 @@ final class Coordinator implements AutoCloseable {
             }
         }
 
+        /// Rejects the offsets of a transaction unless they come from a current member, or name
+        /// none. Returns the epoch to store for a partition's id.
+        LongToIntFunction requireMayCommitInTransaction(
+                String group,
+                String memberId,
+                @Nullable String instanceId,
+                int generationOrEpoch,
+                Collection<Long> partitions) {
+            if (generationOrEpoch < 0) {
+                return this::logEpoch;
+            }
+            ConsumerGroup found = find(group, Errors.ILLEGAL_GENERATION);
+            var _ = StaticMembers.requireCurrent(found, memberId, instanceId);
+            found.hear(memberId, generationOrEpoch, now);
+            return found::logEpoch;
+        }
+
         /// The current epoch of the partition `id`.
         int logEpoch(long id) {
             return epochs.getOrDefault(id, 0);
@@ -203,8 +223,8 @@ final class Coordinator implements AutoCloseable {
                     .findAny()
                     .ifPresent(partition -> {
                         logger.warn(
-                                "partition '{}' was recovered, so the members of the group '{}'"
-                                        + " return to their committed offsets",
+                                "partition '{}' was recovered, so the members of the group"
+                                        + " '{}' return to their committed offsets",
                                 partition,
                                 VisibleText.line(name));
                         group.rewind(now);

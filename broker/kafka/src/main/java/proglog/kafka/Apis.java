@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -14,6 +17,8 @@ import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -23,6 +28,7 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
@@ -32,6 +38,8 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -58,6 +66,8 @@ final class Apis implements RequestHandler {
                     ApiKeys.DESCRIBE_LOG_DIRS,
                     ApiKeys.DESCRIBE_PRODUCERS,
                     ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+                    ApiKeys.LIST_TRANSACTIONS,
+                    ApiKeys.DESCRIBE_TRANSACTIONS,
                     ApiKeys.LIST_GROUPS,
                     ApiKeys.DESCRIBE_GROUPS,
                     ApiKeys.OFFSET_FETCH,
@@ -72,6 +82,8 @@ final class Apis implements RequestHandler {
     private final OffsetsApi offsets;
     private final GroupsApi groups;
     private final CommitsApi commits;
+    private final TransactionsApi transactions;
+    private final TransactionOffsetsApi transactionOffsets;
     private final TopicsApi topics;
     private final ConfigsApi configs;
     private final PortMetrics metrics;
@@ -93,10 +105,16 @@ final class Apis implements RequestHandler {
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         commits = new CommitsApi(all, coordinator);
+        transactions = new TransactionsApi(all);
+        transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits);
         topics = new TopicsApi(all, Math.max(1, autoCreated));
         configs = new ConfigsApi(all, autoCreated);
         metrics = new PortMetrics(all, meter);
         admin = new AdminApis(all, clusterId);
+    }
+
+    ApiVersionsResponseData withFeatures(ApiVersionsResponseData response) {
+        return Features.addTo(response, all);
     }
 
     PortMetrics metrics() {
@@ -204,7 +222,7 @@ final class Apis implements RequestHandler {
     private ApiMessage response(Request request, AbstractRequest body, Connection connection) {
         Caller caller = connection.caller();
         return switch (body.data()) {
-            case ApiVersionsRequestData _ -> served.get().response();
+            case ApiVersionsRequestData _ -> withFeatures(served.get().response());
             case SaslHandshakeRequestData _, SaslAuthenticateRequestData _
                     when served.get() == ServedVersions.WITH_SASL ->
                     throw Errors.ILLEGAL_SASL_STATE.exception(
@@ -217,7 +235,23 @@ final class Apis implements RequestHandler {
                                             + " creates"));
             case MetadataRequestData _ -> metadata.describe((MetadataRequest) body, caller);
             case FindCoordinatorRequestData asked -> metadata.findCoordinator(asked, caller);
-            case InitProducerIdRequestData asked -> produce.newProducer(asked, caller);
+            case InitProducerIdRequestData asked ->
+                    asked.transactionalId() == null
+                            ? produce.newProducer(asked, caller)
+                            : transactions.init(asked, request.version(), caller);
+            case AddPartitionsToTxnRequestData asked ->
+                    transactions.addPartitions(asked, request.version(), connection);
+            case AddOffsetsToTxnRequestData asked ->
+                    transactions.addGroup(asked, request.version(), connection);
+            case TxnOffsetCommitRequestData asked ->
+                    transactionOffsets.commit(asked, request.version(), connection);
+            case EndTxnRequestData asked -> transactions.end(asked, request.version(), connection);
+            case ListTransactionsRequestData asked ->
+                    new TransactionAdminApi(all).list(asked, caller);
+            case DescribeTransactionsRequestData asked ->
+                    new TransactionAdminApi(all).describe(asked, caller);
+            case WriteTxnMarkersRequestData asked ->
+                    new TransactionAdminApi(all).abort(asked, caller);
             case DeleteRecordsRequestData asked -> new DeleteRecordsApi(all).delete(asked, caller);
             case ListOffsetsRequestData asked -> offsets.list(asked, request.version(), caller);
             case OffsetForLeaderEpochRequestData asked -> offsets.endOfEpoch(asked, caller);

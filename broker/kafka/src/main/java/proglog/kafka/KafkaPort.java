@@ -190,8 +190,14 @@ public final class KafkaPort implements AutoCloseable {
         Optional<Authorizer> rules =
                 security.filter(_ -> !config.isPlaintext()).map(Security::rules);
         pipeline.addLast(new IdleStateHandler(0, 0, Limits.IDLE.toSeconds(), TimeUnit.SECONDS));
-        passwords.ifPresent(
-                all -> pipeline.addLast(new Login(all, client, slots, apis.metrics()::requested)));
+        passwords.ifPresent(all ->
+                pipeline.addLast(
+                        new Login(
+                                all,
+                                client,
+                                slots,
+                                apis.metrics()::requested,
+                                apis::withFeatures)));
         pipeline.addLast(
                 new FrameReader(
                         received,

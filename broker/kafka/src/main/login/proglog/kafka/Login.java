@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -51,6 +53,7 @@ final class Login extends ChannelInboundHandlerAdapter {
     private final Client client;
     private final ConnectionSlots slots;
     private final Consumer<ApiKeys> requested;
+    private final UnaryOperator<ApiVersionsResponseData> features;
     private final ByteBuf unread = Unpooled.buffer(0); // on the heap, so it needs no release
     private State state = State.READING;
     private boolean hasCertificate;
@@ -68,7 +71,14 @@ final class Login extends ChannelInboundHandlerAdapter {
 
     /// @param slots of the connections whose principal is known, to which this one moves
     /// @param requested counts a request
-    Login(Logins logins, Client client, ConnectionSlots slots, Consumer<ApiKeys> requested) {
+    /// @param features adds them to a response, because some clients ask only before their log-in
+    Login(
+            Logins logins,
+            Client client,
+            ConnectionSlots slots,
+            Consumer<ApiKeys> requested,
+            UnaryOperator<ApiVersionsResponseData> features) {
+        this.features = features;
         this.logins = logins;
         this.client = client;
         this.slots = slots;
@@ -201,7 +211,7 @@ final class Login extends ChannelInboundHandlerAdapter {
             Errors error = isServed ? Errors.NONE : Errors.UNSUPPORTED_VERSION;
             send(
                     request,
-                    ServedVersions.WITH_SASL.response().setErrorCode(error.code()),
+                    features.apply(ServedVersions.WITH_SASL.response()).setErrorCode(error.code()),
                     isServed ? request.version() : 0);
             return;
         }

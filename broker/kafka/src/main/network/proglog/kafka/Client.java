@@ -22,6 +22,7 @@ final class Client {
     private final Channel channel;
     private final LogThrottle log;
     private final String address;
+    private final long connectedMillis = System.currentTimeMillis();
     private volatile String principal = "an unknown client"; // set by identify
     private volatile boolean isKnown; // set once, by responded
     private ConnectionSlots.@Nullable Slot slot; // only for the event loop
@@ -43,6 +44,10 @@ final class Client {
     /// Notes that it has completed a request.
     void responded() {
         isKnown = true;
+    }
+
+    long connectedMillis() {
+        return connectedMillis;
     }
 
     String principal() {

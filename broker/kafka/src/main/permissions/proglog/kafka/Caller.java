@@ -126,7 +126,8 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         }
     }
 
-    /// Kafka lets a client that may alter the cluster move the replicas and leaders of any topic.
+    /// Kafka lets a client that may alter the cluster move the replicas and leaders of any topic,
+    /// and abort its transactions.
     void requireToMove(String topic) {
         if (!may(Authorizer.ACCESS, Action.MANAGE)) {
             requireOnTopic(topic, Action.MANAGE);
@@ -140,6 +141,29 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
 
     void requireOnGroup(String group, Action action) {
         require(Authorizer.GROUPS + group, action, Errors.GROUP_AUTHORIZATION_FAILED);
+    }
+
+    /// Rejects a caller that may not write with the transactional id `id`.
+    void requireOnTransaction(String id) {
+        requireOnTransaction(id, Operation.OPERATION_WRITE);
+    }
+
+    void requireToSeeTransaction(String id) {
+        requireOnTransaction(id, Operation.OPERATION_DESCRIBE);
+    }
+
+    boolean seesTransaction(String id) {
+        return may(Resource.RESOURCE_TRANSACTIONAL_ID, id, Operation.OPERATION_DESCRIBE);
+    }
+
+    private void requireOnTransaction(String id, Operation operation) {
+        if (!may(Resource.RESOURCE_TRANSACTIONAL_ID, id, operation)) {
+            throw deny(
+                    Authorizer.TRANSACTIONS + id,
+                    "produce",
+                    "produce",
+                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        }
     }
 
     /// What every client needs, but no stranger.

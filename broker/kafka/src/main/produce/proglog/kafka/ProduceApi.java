@@ -1,11 +1,14 @@
 package proglog.kafka;
 
+import com.google.common.base.Suppliers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -16,6 +19,8 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.named.KafkaBatch;
@@ -39,6 +44,7 @@ final class ProduceApi {
     private final MemoryPool requests;
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
     private final MemoryPool responses;
+    private final Supplier<Long> producerBytes;
     private final Crowding crowding = new Crowding();
     private final Map<Partition, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -47,17 +53,16 @@ final class ProduceApi {
         this.topics = topics;
         this.requests = requests;
         this.responses = responses;
+        this.producerBytes =
+                Suppliers.memoizeWithExpiration(topics::producerBytes, Duration.ofSeconds(1));
     }
 
+    /// Serves a producer without a transactional id.
     InitProducerIdResponseData newProducer(InitProducerIdRequestData request, Caller caller) {
-        if ("".equals(request.transactionalId())
-                || (request.producerId() == -1) != (request.producerEpoch() == -1)) {
-            throw Errors.INVALID_REQUEST.exception(
-                    "the transactional id is empty, or only one of producer id and epoch is set");
+        if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
+            throw Errors.INVALID_REQUEST.exception("only one of producer id and epoch is set");
         }
-        if (request.transactionalId() != null) {
-            throw KafkaErrors.transaction();
-        }
+
         caller.requireAnyPermission();
         if (request.producerId() < 0 && topics.producerBytes() > Limits.PRODUCERS_BYTES) {
             throw crowding.rejection(
@@ -75,6 +80,8 @@ final class ProduceApi {
     void begin(Request request, ProduceRequestData asked, Connection connection) {
         ProduceResponseData response = new ProduceResponseData();
         FaultyRecords faulty = new FaultyRecords();
+        Enlistment enlistment =
+                new Enlistment(topics, asked, request.version(), connection, producerBytes::get);
         for (TopicProduceData topic : asked.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
@@ -104,7 +111,10 @@ final class ProduceApi {
                                                             ProducedBatch.of(
                                                                     sent.records(),
                                                                     request.version()),
-                                                            faulty));
+                                                            faulty,
+                                                            batch ->
+                                                                    enlistment.require(
+                                                                            partition, batch)));
                         });
             }
         }
@@ -121,9 +131,7 @@ final class ProduceApi {
     }
 
     private static void check(ProduceRequestData asked) {
-        if (asked.transactionalId() != null) {
-            throw KafkaErrors.transaction();
-        }
+
         if (Math.abs(asked.acks()) > 1) {
             throw Errors.INVALID_REQUIRED_ACKS.exception("set acks to all, 1 or 0");
         }
@@ -160,7 +168,7 @@ final class ProduceApi {
             this.result = result;
         }
 
-        void begin(ProducedBatch produced, FaultyRecords faulty) {
+        void begin(ProducedBatch produced, FaultyRecords faulty, Consumer<RecordBatch> enlist) {
             strict.ifPresent(min -> min.require(Errors.NOT_ENOUGH_REPLICAS));
             var faults = faulty.in(result.response(), partition);
             KafkaBatch valid =
@@ -168,7 +176,12 @@ final class ProduceApi {
                             (sent, maxWeight) -> partition.validate(sent, maxWeight, faults),
                             partition.maxMessageBytes(),
                             this::take);
-            var recompression = Recompression.of(produced.batch(), valid, partition);
+            DefaultRecordBatch sent = produced.batch();
+            boolean isTransactional = sent.isTransactional();
+            if (isTransactional) {
+                enlist.accept(sent);
+            }
+            var recompression = Recompression.of(sent, valid, partition);
             MemoryPool.Share share =
                     take(recompression.map(Recompression::memory).orElse(2 * valid.size()));
             Deadline deadline = Deadline.after(timeout);
@@ -177,7 +190,14 @@ final class ProduceApi {
                 share.shrink(2 * valid.size()); // as a command and as an entry
                 result.place().requireTurn(partition); // after the last wait
                 connection.append(
-                        partition, valid, deadline, offsets -> finish(offsets, share, deadline));
+                        partition,
+                        valid,
+                        deadline,
+                        offsets ->
+                                finish(
+                                        () -> baseOffset(offsets.get(), isTransactional),
+                                        share,
+                                        deadline));
             } catch (RuntimeException | Error failure) {
                 share.close();
                 throw failure;
@@ -203,13 +223,19 @@ final class ProduceApi {
             }
         }
 
-        private void finish(
-                Supplier<OffsetRange> offsets, MemoryPool.Share share, Deadline deadline) {
+        private long baseOffset(OffsetRange stored, boolean isTransactional) {
+            if (isTransactional) {
+                Enlistment.requireInTransaction(partition, stored.first());
+            }
+            return stored.first();
+        }
+
+        private void finish(LongSupplier baseOffset, MemoryPool.Share share, Deadline deadline) {
             PartitionProduceResponse response = result.response();
             try (share) {
                 var _ =
                         result.attempt(
-                                partition, () -> response.setBaseOffset(offsets.get().first()));
+                                partition, () -> response.setBaseOffset(baseOffset.getAsLong()));
             } finally {
                 backlog.ended();
                 strict.filter(_ -> response.baseOffset() >= 0)

@@ -43,7 +43,9 @@ record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place plac
                         switch (refusal) {
                             case GAP -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
                             case OLD_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
-                            case FORGOTTEN -> Errors.NOT_ENOUGH_REPLICAS; // all clients retry it
+                            // All clients retry this error.
+                            case FORGOTTEN, NO_TRANSACTION -> Errors.NOT_ENOUGH_REPLICAS;
+                            case TOO_MANY_ABORTS -> Errors.POLICY_VIOLATION;
                         })
                 .orElse(Errors.UNKNOWN_SERVER_ERROR);
     }

@@ -41,8 +41,8 @@ final class ProducedBatch {
         if (batch.isControlBatch()) {
             throw invalid("only a broker may write a control batch");
         }
-        if (batch.isTransactional()) {
-            throw KafkaErrors.transaction();
+        if (batch.isTransactional() && !batch.hasProducerId()) {
+            throw invalid("a transactional batch needs a producer id");
         }
         int count = batch.countOrNull();
         if (count <= 0

@@ -89,7 +89,7 @@ record Recompression(DefaultRecordBatch sent, Compression codec, long limit, lon
                 sent.producerId(),
                 sent.producerEpoch(),
                 sent.baseSequence(),
-                /* isTransactional= */ false,
+                sent.isTransactional(),
                 RecordBatch.NO_PARTITION_LEADER_EPOCH);
     }
 

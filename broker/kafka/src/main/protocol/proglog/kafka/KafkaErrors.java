@@ -45,6 +45,8 @@ final class KafkaErrors {
                     Errors.SECURITY_DISABLED,
                     Errors.TOPIC_AUTHORIZATION_FAILED,
                     Errors.GROUP_AUTHORIZATION_FAILED,
+                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+                    Errors.TRANSACTIONAL_ID_NOT_FOUND,
                     Errors.CLUSTER_AUTHORIZATION_FAILED);
 
     private KafkaErrors() {}
@@ -159,11 +161,5 @@ final class KafkaErrors {
 
     private static RuntimeException stale() {
         return new LogUnavailableException("this node's metadata may be stale: try another broker");
-    }
-
-    /// The one rejection of a transaction that both the Java client and librdkafka take as final.
-    static ApiException transaction() {
-        return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception(
-                "Proglog has no transactions: remove transactional.id");
     }
 }

@@ -15,7 +15,7 @@ enum ServedVersions {
     /// serves.
     static final String KAFKA_RELEASE = "2.8-IV1";
 
-    // Later versions bring topic ids in place of names, transactions or tiered storage.
+    // Later versions bring topic ids in place of names, two-phase commit or tiered storage.
     private static final Map<ApiKeys, Integer> LATEST =
             new EnumMap<>(
                     Map.ofEntries(
@@ -38,7 +38,14 @@ enum ServedVersions {
                             Map.entry(ApiKeys.LIST_PARTITION_REASSIGNMENTS, 0),
                             Map.entry(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 1),
                             Map.entry(ApiKeys.ALTER_REPLICA_LOG_DIRS, 2),
-                            Map.entry(ApiKeys.INIT_PRODUCER_ID, 4),
+                            Map.entry(ApiKeys.INIT_PRODUCER_ID, 5),
+                            Map.entry(ApiKeys.ADD_PARTITIONS_TO_TXN, 3),
+                            Map.entry(ApiKeys.ADD_OFFSETS_TO_TXN, 4),
+                            Map.entry(ApiKeys.TXN_OFFSET_COMMIT, 5),
+                            Map.entry(ApiKeys.END_TXN, 5),
+                            Map.entry(ApiKeys.WRITE_TXN_MARKERS, 2),
+                            Map.entry(ApiKeys.DESCRIBE_TRANSACTIONS, 0),
+                            Map.entry(ApiKeys.LIST_TRANSACTIONS, 2),
                             Map.entry(ApiKeys.PRODUCE, 12),
                             Map.entry(ApiKeys.FETCH, 12),
                             Map.entry(ApiKeys.LIST_OFFSETS, 7),

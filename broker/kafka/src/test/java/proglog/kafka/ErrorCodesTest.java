@@ -214,9 +214,10 @@ final class ErrorCodesTest {
                         .setTransactionalId(null)
                         .setProducerEpoch((short) 3);
 
-        assertThat(List.of(empty, halved))
-                .map(one -> KafkaErrors.ofGroup(() -> api.newProducer(one, ANYONE)).error())
-                .containsOnly(Errors.INVALID_REQUEST);
+        assertThat(KafkaErrors.ofGroup(() -> api.newProducer(halved, ANYONE)).error())
+                .isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(new TransactionsApi(broker.topics()).init(empty, (short) 4, ANYONE).errorCode())
+                .isEqualTo(Errors.INVALID_REQUEST.code());
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
-import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
@@ -25,7 +24,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,8 +114,8 @@ final class ProduceApiTest {
         return orders.log().offsets().next() - start;
     }
 
-    private long newProducer(@Nullable String transaction, Action permitted) {
-        var request = new InitProducerIdRequestData().setTransactionalId(transaction);
+    private long newProducer(Action permitted) {
+        var request = new InitProducerIdRequestData().setTransactionalId(null);
         return api.newProducer(request, EmbeddedClient.caller(permitted)).producerId();
     }
 
@@ -154,10 +152,16 @@ final class ProduceApiTest {
     }
 
     @Test
-    void rejectsInvalidAcksTransactionsAndBatchesAboveTheTopicsLimit() {
+    void rejectsInvalidAcksATransactionWithoutAnIdAndBatchesAboveTheTopicsLimit() {
         assertThat(error(produce(order().setAcks((short) 2))))
                 .isEqualTo(Errors.INVALID_REQUIRED_ACKS);
-        assertThat(error(produce(order().setTransactionalId("payments"))))
+        assertThat(
+                        error(
+                                produce(
+                                        request(
+                                                MemoryRecords.withTransactionalRecords(
+                                                        Compression.NONE, 7, (short) 0, 0, KEYLESS),
+                                                "orders"))))
                 .isEqualTo(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
         assertThat(error(produce(request(batch(new SimpleRecord(new byte[2000])), "orders"))))
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
@@ -178,7 +182,7 @@ final class ProduceApiTest {
 
     @Test
     void storesARetryOnceAndRejectsAGapOrAnOldEpoch() {
-        long producer = newProducer(null, Action.PRODUCE);
+        long producer = newProducer(Action.PRODUCE);
 
         assertThat(produce(order(producer, 1, 0)).baseOffset()).isEqualTo(start);
         assertThat(produce(order(producer, 1, 0)).baseOffset()).isEqualTo(start);
@@ -192,7 +196,7 @@ final class ProduceApiTest {
     void aProducerContinuesInANewTopicAndAfterItsFirstBatchWasRejected() {
         assertThat(produce(order(1, 0, 5)).baseOffset()).isEqualTo(start);
 
-        long producer = newProducer(null, Action.PRODUCE);
+        long producer = newProducer(Action.PRODUCE);
         var large =
                 MemoryRecords.withIdempotentRecords(
                         Compression.NONE, producer, (short) 0, 0, new SimpleRecord(new byte[2000]));
@@ -202,7 +206,7 @@ final class ProduceApiTest {
 
     @Test
     void aBatchDoesNotOvertakeAFirstBatchThatItsProducerWillSplit() {
-        long producer = newProducer(null, Action.PRODUCE);
+        long producer = newProducer(Action.PRODUCE);
         var half = new SimpleRecord(new byte[1000]);
         var large =
                 MemoryRecords.withIdempotentRecords(
@@ -225,7 +229,7 @@ final class ProduceApiTest {
 
     @Test
     void aBatchDoesNotOvertakeAFirstBatchThatTheNodeHasFailed() {
-        long producer = newProducer(null, Action.PRODUCE);
+        long producer = newProducer(Action.PRODUCE);
         RequestHandler afterAnElection =
                 (request, connection) -> {
                     if (sent++ == 0) {
@@ -307,12 +311,10 @@ final class ProduceApiTest {
     }
 
     @Test
-    void givesDistinctProducerIdsButNoneForTransactionsOrWithoutPermission() {
-        assertThat(newProducer(null, Action.PRODUCE))
-                .isNotEqualTo(newProducer(null, Action.PRODUCE));
-        assertThatThrownBy(() -> newProducer("payments", Action.PRODUCE))
-                .isInstanceOf(TransactionalIdAuthorizationException.class);
-        assertThatThrownBy(() -> newProducer(null, Action.INSPECT))
+    void givesDistinctProducerIdsButNoneWithoutPermission() {
+        assertThat(newProducer(Action.PRODUCE)).isNotEqualTo(newProducer(Action.PRODUCE));
+
+        assertThatThrownBy(() -> newProducer(Action.INSPECT))
                 .isInstanceOf(ClusterAuthorizationException.class);
     }
 

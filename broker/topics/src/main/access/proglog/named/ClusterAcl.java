@@ -78,6 +78,12 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 && !(own.isEmpty() ? all : own).stream().allMatch(isDenied)) {
             return true;
         }
+        // The partition of all groups stores the transactional ids, too.
+        if (resource == Resource.RESOURCE_TRANSACTIONAL_ID
+                && file.permits(subject, GROUPS + "*", Action.MANAGE)
+                && all.stream().noneMatch(isDenied)) {
+            return true;
+        }
         boolean describes =
                 operation == OPERATION_DESCRIBE || operation == OPERATION_DESCRIBE_CONFIGS;
         return (describes ? all : own)

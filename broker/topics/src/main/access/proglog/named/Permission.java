@@ -14,6 +14,7 @@ import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_DEFAULT_LOG;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_GROUP;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TRANSACTIONAL_ID;
 
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,11 @@ record Permission(Resource resource, String object, Action action, List<Operatio
                             OPERATION_ALTER_CONFIGS),
                     row(RESOURCE_GROUP, Authorizer.GROUPS, Action.CONSUME, OPERATION_READ),
                     row(RESOURCE_GROUP, Authorizer.GROUPS, Action.MANAGE, OPERATION_DELETE),
+                    row(
+                            RESOURCE_TRANSACTIONAL_ID,
+                            Authorizer.TRANSACTIONS,
+                            Action.PRODUCE,
+                            OPERATION_WRITE),
                     row(
                             RESOURCE_CLUSTER,
                             Authorizer.EVERYTHING,

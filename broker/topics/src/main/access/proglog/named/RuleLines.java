@@ -85,7 +85,7 @@ final class RuleLines {
                 Permission.ALL.stream().filter(one -> one.covers(object)).toList();
         if (possible.isEmpty() || object.matches(".*\\*.+|.*\\\\\\*")) {
             throw new IllegalArgumentException(
-                    "'%s' is no object of a stored rule: write logs/<topic>, groups/<group>, either with a final *, or * for the cluster"
+                    "'%s' is no object of a stored rule: write logs/<topic>, groups/<group> or transactions/<id>, each also with a final *, or * for the cluster"
                             .formatted(object));
         }
         if (line.getPrincipal().equals(STAR)

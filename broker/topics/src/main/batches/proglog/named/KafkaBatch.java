@@ -72,6 +72,13 @@ public final class KafkaBatch {
                 }
             }
             records.requireEnd();
+            if (header.isTransactional()
+                    && !(isRegular && allNodesReadIt)) { // envelopes name no transaction
+                throw new RejectedException(
+                        "INVALID_RECORD",
+                        "the records of a transactional batch must be numbered from 0 and have no"
+                                + " timestamp before 1970, and all nodes must be upgraded");
+            }
             if (!(isRegular && allNodesReadIt) && records.weight() > ENTRY_WEIGHT) {
                 throw new RejectedException(
                         "MESSAGE_TOO_LARGE",

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import proglog.Bytes;
 import proglog.consensus.BatchView;
+import proglog.named.v1.ProducerEpoch;
 
 /// The header of a [KafkaBatch], which begins at the position 0 of `batch`. This module reads it
 /// without Kafka's library, of which a program that embeds a node has another version, or none.
@@ -30,6 +31,7 @@ record KafkaHeader(ByteBuffer batch) {
     private static final int COUNT = 57;
     private static final int CODEC_BITS = 7;
     private static final int APPEND_TIME_BIT = 8;
+    private static final int TRANSACTIONAL_BIT = 16;
 
     /// The header of `value`, if that is a Kafka batch and not an envelope.
     static Optional<KafkaHeader> in(Bytes value) {
@@ -44,6 +46,25 @@ record KafkaHeader(ByteBuffer batch) {
 
     int codec() {
         return batch.getShort(ATTRIBUTES) & CODEC_BITS;
+    }
+
+    boolean isTransactional() {
+        return (batch.getShort(ATTRIBUTES) & TRANSACTIONAL_BIT) != 0;
+    }
+
+    /// The batch's producer, if the batch is part of a transaction.
+    Optional<ProducerEpoch> transactionalProducer() {
+        return isTransactional()
+                ? Optional.of(
+                        ProducerEpoch.newBuilder()
+                                .setId(batch.getLong(PRODUCER))
+                                .setEpoch(batch.getShort(EPOCH))
+                                .build())
+                : Optional.empty();
+    }
+
+    private int producersBits() {
+        return batch.getShort(ATTRIBUTES) & (CODEC_BITS | TRANSACTIONAL_BIT);
     }
 
     long baseTimestamp() {
@@ -62,8 +83,9 @@ record KafkaHeader(ByteBuffer batch) {
     /// that only a broker may set. That changes nothing for most producers.
     void normalize(long latest) {
         batch.putLong(0, 0);
-        if (batch.getLong(GREATEST_TIMESTAMP) != latest || batch.getShort(ATTRIBUTES) != codec()) {
-            rewrite(codec(), latest);
+        if (batch.getLong(GREATEST_TIMESTAMP) != latest
+                || batch.getShort(ATTRIBUTES) != producersBits()) {
+            rewrite(producersBits(), latest);
         }
     }
 
@@ -77,7 +99,7 @@ record KafkaHeader(ByteBuffer batch) {
     }
 
     void setAppendTime(long millis) {
-        rewrite(codec() | APPEND_TIME_BIT, millis);
+        rewrite(producersBits() | APPEND_TIME_BIT, millis);
     }
 
     /// If the batch in `packed` [#hasAppendTime], sets that to the time of the command, which our

@@ -15,7 +15,7 @@ import proglog.Bytes;
 /// | 6 | `kafka:groups` | a change of a group | the [GroupStore] |
 /// | 7 | a partition | a trim offset | the greatest one |
 /// | 8 | the default log | a change of the catalogue's registry | the registry |
-/// | 9 | a partition | the beginning or the end of a transaction | open transactions and aborted offsets |
+/// | 9 | a partition | a transaction's marker | the [PartitionTransactions] |
 /// | 10 | `kafka:groups` | a change of a transactional id | all transactional ids |
 final class CommandKind {
 

@@ -102,7 +102,8 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
                 .ifPresent(node -> {
                     String problem =
                             node.getValue() < 0
-                                    ? "does not say whether it is upgraded: all nodes must be up"
+                                    ? "does not say whether it is upgraded: all nodes must"
+                                            + " be up"
                                     : "is of an earlier version: upgrade all nodes";
                     throw Rejection.failedPrecondition(
                             "%s %s before the cluster first stores %s"

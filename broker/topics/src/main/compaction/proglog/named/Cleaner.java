@@ -31,7 +31,7 @@ import proglog.storage.SealedStore;
 /// may close it.
 ///
 /// ```text
-///   | compacted part | dirty records, in Raft's log | younger than the minimum lag |
+///   | compacted part | dirty records, in Raft's log | too young, or undecided |
 ///
 ///   1. roll a segment, so that the dirty records can be deleted later
 ///   2. wait for a snapshot that covers them, so that no backup is older than its compacted part
@@ -145,8 +145,16 @@ final class Cleaner {
             if (plannedEnd <= firstDirty) {
                 plan(policy, part.map(one -> one.store().size()).orElse(0L), firstDirty);
             }
-            plannedEnd = plannedEnd <= firstDirty ? 0 : Math.min(plannedEnd, cleanableEnd(policy));
-            if (plannedEnd > Math.min(engine.snapshotOffset(), visible.next())) {
+            long covered =
+                    Math.min(
+                            engine.snapshotOffset(),
+                            visible.next()); // so its transactions are known
+            plannedEnd =
+                    plannedEnd <= firstDirty
+                            ? 0
+                            : state.transactions()
+                                    .cleanableEnd(Math.min(plannedEnd, oldEnoughEnd(policy)));
+            if (plannedEnd > covered) {
                 engine.snapshotSoon();
                 return false;
             }
@@ -196,7 +204,7 @@ final class Cleaner {
         if (!policy.isDue(cleanBytes, retention.bytes(dirty.index(), log.nextIndex()), age)) {
             return; // without a search by time
         }
-        long endIndex = log.indexOf(cleanableEnd(policy));
+        long endIndex = log.indexOf(Math.max(firstDirty, cleanableEnd(policy)));
         if (endIndex > dirty.index()
                 && policy.isDue(cleanBytes, retention.bytes(dirty.index(), endIndex), age)) {
             if (endIndex > log.segments().getLast().offsets().first()) {
@@ -208,6 +216,10 @@ final class Cleaner {
 
     // It may include records that are not committed yet.
     private long cleanableEnd(CleanupPolicy policy) {
+        return state.transactions().cleanableEnd(oldEnoughEnd(policy));
+    }
+
+    private long oldEnoughEnd(CleanupPolicy policy) {
         if (policy.minLag().isZero()) {
             return log.nextOffset();
         }
@@ -234,6 +246,7 @@ final class Cleaner {
                                     part,
                                     log,
                                     offsets,
+                                    state.transactions().aborted(),
                                     clock.millis(),
                                     expiredMillis(policy),
                                     checked)

@@ -20,13 +20,15 @@ import proglog.storage.SealedStore;
 /// tombstone expires only in the compacted part, where no earlier record has the same key. A record
 /// without a key was appended before compaction was enabled, and is kept.
 ///
-/// @param offsets the offsets that the new compacted part covers, all of which are committed
+/// @param offsets the offsets that the new compacted part covers, all of which are stable
+/// @param aborted the records that both passes skip, so that none supersedes a committed one
 /// @param expiredMillis tombstones that a cleaning has seen before this time are removed
 /// @param pace runs after each piece of work; it may wait, or end the cleaning with an exception
 record Compaction(
         Optional<CompactedPart> before,
         CommandLog log,
         OffsetRange offsets,
+        OffsetRanges aborted,
         long nowMillis,
         long expiredMillis,
         Runnable pace) {
@@ -125,7 +127,8 @@ record Compaction(
                 StoredBatch batch = StoredBatch.next(entries, next);
                 OffsetRange part =
                         new OffsetRange(next, Math.min(batch.offsets().next(), offsets.next()));
-                if (LongStream.range(part.first(), part.next()).anyMatch(isWanted)) {
+                if (aborted.at(part.first()).isEmpty()
+                        && LongStream.range(part.first(), part.next()).anyMatch(isWanted)) {
                     var _ =
                             batch.forEach(
                                     part,

@@ -58,6 +58,7 @@ public final class NamedLogs implements AutoCloseable {
     private final String zone;
     private final Duration replaceAfter;
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
+    private volatile Optional<Topics> topics = Optional.empty(); // the same
     private Optional<BindableService> cluster = Optional.empty(); // the same
     private volatile Optional<Readiness> readiness = Optional.empty(); // the same
 
@@ -150,6 +151,7 @@ public final class NamedLogs implements AutoCloseable {
         cluster = Optional.of(positions);
         nodes.serve(new NodesService(started, positions));
         readiness = Optional.of(new Readiness(node, reconciler));
+        startTransactions(started, nodes);
         run("logs", reconciler::run);
         run("logs-cleaner", new CleanerThread(started, telemetry.meter())::run);
         run("logs-disk", new DiskWatch(started)::run);
@@ -162,6 +164,16 @@ public final class NamedLogs implements AutoCloseable {
                 BatchCallback::close);
         return new LogsService(
                 started, call -> new Administration(started, rules, positions, call));
+    }
+
+    private void startTransactions(Routes started, PeerNetwork nodes) {
+        Topics all = new Topics(started, access);
+        topics = Optional.of(all);
+        nodes.serve(all.transactionCalls());
+        TransactionWatch watch = new TransactionWatch(started, all.transactionCalls());
+        parts.add(
+                BackgroundThread.repeat("logs-transactions", TransactionWatch.TICK, watch::tick),
+                BackgroundThread::close);
     }
 
     private void run(String name, BackgroundThread.Work work) {
@@ -208,7 +220,7 @@ public final class NamedLogs implements AutoCloseable {
 
     /// The partitions as topics, for Kafka's port.
     public Topics topics() {
-        return new Topics(routes(), access);
+        return topics.orElseThrow(() -> new LogUnavailableException("the node is starting"));
     }
 
     /// The permissions that the methods of the services require, for

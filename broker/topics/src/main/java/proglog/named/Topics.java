@@ -29,6 +29,8 @@ public final class Topics {
     private final ReplicaContext node;
     private final TopicChanges changes;
     private final StoredAccess access;
+    private final TransactionRoutes transactionCalls;
+    private final Transactions transactions;
     private final AtomicInteger producers =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
@@ -64,6 +66,12 @@ public final class Topics {
         this.routes = routes;
         this.node = routes.node();
         this.changes = new TopicChanges(routes);
+        this.transactionCalls = new TransactionRoutes(routes, this::newProducerId);
+        this.transactions = new Transactions(routes, transactionCalls);
+    }
+
+    TransactionRoutes transactionCalls() {
+        return transactionCalls;
     }
 
     /// Whether a topic may have this name.
@@ -255,13 +263,12 @@ public final class Topics {
 
     /// The replica of `partition` on this node, if that replica is the leader.
     public Optional<Partition> led(LogState partition) {
-        return leading(partition).map(Replica::partition);
+        return routes.leading(partition).map(Replica::partition);
     }
 
-    private Optional<Replica> leading(LogState partition) {
-        return routes.reconciler()
-                .open(partition)
-                .filter(replica -> replica.log().consensus().leadership().isSelf());
+    /// The transactions of Kafka's producers.
+    public Transactions transactions() {
+        return transactions;
     }
 
     /// The group coordinator. The first call in a cluster creates the groups' partition.
@@ -284,7 +291,7 @@ public final class Topics {
     public Optional<GroupStore> ledGroups() {
         return node.catalogue()
                 .find(PartitionNames.GROUPS)
-                .flatMap(this::leading)
+                .flatMap(routes::leading)
                 .map(Replica::groups);
     }
 

@@ -44,8 +44,8 @@
 /// its own. The catalogue keeps the [History] of each partition's recoveries, by which committed
 /// offsets and consumers are rewound.
 ///
-/// A [Cleaner] compacts each replica by itself, and [RetainedRecords] joins the result with Raft's
-/// log.
+/// [Transaction] explains transactions. A [Cleaner] compacts each replica by itself, and
+/// [RetainedRecords] joins the result with Raft's log.
 ///
 /// ## What it leaves out
 ///

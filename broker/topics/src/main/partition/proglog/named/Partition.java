@@ -60,7 +60,15 @@ public final class Partition implements CommitLog {
         /// The same producer has appended with a later epoch.
         OLD_EPOCH("the producer has a later epoch"),
         /// The producer is unknown, and may still retry an earlier batch; see [FirstBatches].
-        FORGOTTEN("the log does not remember the producer");
+        FORGOTTEN("the log does not remember the producer"),
+
+        /// The batch is transactional, but its transaction is not open in the partition.
+        NO_TRANSACTION("the producer has no open transaction in the partition"),
+
+        /// The partition remembers as many aborted transactions as it can.
+        TOO_MANY_ABORTS(
+                "the partition has a million runs of aborted records: trim or compact the topic, or"
+                        + " give it a retention");
 
         private final String text;
 
@@ -347,14 +355,19 @@ public final class Partition implements CommitLog {
         return ActiveProducer.latestOf(state.sequences());
     }
 
+    /// Its open transactions, and which records are committed.
+    public PartitionTransactions transactions() {
+        return state.transactions();
+    }
+
     /// Where the partition was truncated.
     public History history() {
         return state.history();
     }
 
-    /// The memory in which the replica remembers producers at the time `millis`.
+    /// The memory in which the replica remembers producers and transactions at the time `millis`.
     long producerBytes(long millis) {
-        return state.sequences().bytes(millis);
+        return state.sequences().bytes(millis) + state.transactions().bytes();
     }
 
     /// Whether this replica leads its Raft group.

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +27,18 @@ import proglog.consensus.LogExtension;
 import proglog.consensus.jraft.LogCleaning;
 import proglog.consensus.records.AppliedRecords;
 import proglog.named.v1.LogState;
+import proglog.named.v1.ProducerEpoch;
 
 /// The replicated state of a partition other than its records, and the checks that the leader makes
 /// before a proposal. Thread-safe.
 ///
-/// The [Sequences] of Kafka's producers and the [TimeIndex] are derived from the batches. Consumer
-/// groups have commands of their own, and only one partition stores groups. [CommandKind] lists the
-/// commands and the sections of a snapshot.
+/// The [Sequences] of Kafka's producers and the [TimeIndex] are derived from the batches, and the
+/// [PartitionTransactions] from batches and markers. Consumer groups and transactional ids have
+/// commands of their own, and only one partition stores them. [CommandKind] lists the commands and
+/// the sections of a snapshot.
 ///
 /// ```text
-///   snapshot:  | section 4 | section 6: the groups | section 7: the trim offset | the log's own state |
+///   snapshot:  | section 4 | the further sections, by their kind | the log's own state |
 ///   section 4: | the latest producers | time index | all producers | has Kafka batches: 1 |
 /// ```
 ///
@@ -51,6 +54,11 @@ final class ReplicaState implements LogExtension {
     private final ProposedEnd end = new ProposedEnd();
     private final TimeIndex times = new TimeIndex(this::firstIndex);
     private final GroupStore.State groups = new GroupStore.State();
+    private final TransactionStore transactionalIds =
+            new TransactionStore(offsets -> groups.apply(ByteBuffer.wrap(offsets.toByteArray())));
+    private final PartitionTransactions transactions =
+            new PartitionTransactions(this::compactedEnd);
+    private final Markers markers = new Markers(this::engine, transactions);
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Consensus<?>> engine = Optional.empty(); // set once, by started
     private volatile Optional<LogCleaning> cleaning = Optional.empty(); // set once, by started
@@ -70,7 +78,9 @@ final class ReplicaState implements LogExtension {
     public boolean owns(byte kind) {
         return kind == CommandKind.PARTITION
                 || kind == CommandKind.GROUPS
-                || kind == CommandKind.TRIM;
+                || kind == CommandKind.TRIM
+                || kind == CommandKind.MARKER
+                || kind == CommandKind.TRANSACTIONS;
     }
 
     @Override
@@ -87,12 +97,17 @@ final class ReplicaState implements LogExtension {
                         new RetainedRecords(
                                 stored,
                                 () -> cleaning.flatMap(LogCleaning::compacted),
-                                () -> trimmed));
+                                () -> trimmed,
+                                transactions::restored));
         return records();
     }
 
     RetainedRecords records() {
         return records.orElseThrow();
+    }
+
+    private long compactedEnd() {
+        return records.map(RetainedRecords::compactedEnd).orElse(0L);
     }
 
     void configure(CleanupPolicy changed) {
@@ -122,6 +137,7 @@ final class ReplicaState implements LogExtension {
     private CompletableFuture<OffsetRange> admitBatch(
             long term, BatchView batch, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
 
+        transactionalProducer(batch).ifPresent(this::requireTransaction);
         Supplier<CompletableFuture<OffsetRange>> counted =
                 () -> end.propose(term, batch.count(), () -> propose.apply(batch.command()));
         return switch (BatchHeader.Codec.read(batch.first())) {
@@ -135,6 +151,20 @@ final class ReplicaState implements LogExtension {
         };
     }
 
+    private static Optional<ProducerEpoch> transactionalProducer(BatchView batch) {
+        return KafkaHeader.in(batch.first()).flatMap(KafkaHeader::transactionalProducer);
+    }
+
+    // A batch that passes may still come after the end of its transaction, and is then aborted.
+    private void requireTransaction(ProducerEpoch producer) {
+        if (!markers.admit(producer)) {
+            throw Partition.Refusal.NO_TRANSACTION.exception();
+        }
+        if (transactions.ranges() >= PartitionTransactions.MAX_RANGES) {
+            throw Partition.Refusal.TOO_MANY_ABORTS.exception();
+        }
+    }
+
     @Override
     public Optional<String> obstacle() {
         return disk.obstacle();
@@ -142,10 +172,15 @@ final class ReplicaState implements LogExtension {
 
     @Override
     public void apply(long index, Bytes command) {
-        if (command.byteAt(0) == CommandKind.TRIM) {
-            trimTo(CommandKind.content(command).getLong());
-        } else {
-            groups.apply(CommandKind.content(command));
+        ByteBuffer content = CommandKind.content(command);
+        switch (command.byteAt(0)) {
+            case CommandKind.TRIM -> trimTo(content.getLong());
+            case CommandKind.TRANSACTIONS -> transactionalIds.apply(content);
+            case CommandKind.MARKER -> {
+                transactions.apply(content);
+                wake();
+            }
+            default -> groups.apply(content);
         }
     }
 
@@ -153,6 +188,7 @@ final class ReplicaState implements LogExtension {
     // The method does not wait for Raft.
     private synchronized void trimTo(long offset) {
         trimmed = Math.max(trimmed, offset);
+        transactions.trim(trimmed);
         cleaning.ifPresent(started -> started.trim(trimmed));
     }
 
@@ -172,6 +208,7 @@ final class ReplicaState implements LogExtension {
             hasKafkaBatches = true;
         }
         times.add(index, offsets, command.length(), latest);
+        transactions.applied(offsets, transactionalProducer(batch));
         wake();
     }
 
@@ -189,6 +226,10 @@ final class ReplicaState implements LogExtension {
                         partition.toByteArray(),
                         CommandKind.GROUPS,
                         groups.snapshot(),
+                        CommandKind.MARKER,
+                        transactions.snapshot(),
+                        CommandKind.TRANSACTIONS,
+                        transactionalIds.snapshot(),
                         CommandKind.TRIM,
                         trimmed == 0 ? new byte[0] : Longs.toByteArray(trimmed)));
     }
@@ -196,6 +237,8 @@ final class ReplicaState implements LogExtension {
     @Override
     public void restore(Map<Byte, byte[]> sections) throws IOException {
         groups.restore(sections.getOrDefault(CommandKind.GROUPS, new byte[0]));
+        transactions.restore(sections.getOrDefault(CommandKind.MARKER, new byte[0]));
+        transactionalIds.restore(sections.getOrDefault(CommandKind.TRANSACTIONS, new byte[0]));
         DataInputStream in =
                 new DataInputStream(
                         new ByteArrayInputStream(
@@ -260,6 +303,18 @@ final class ReplicaState implements LogExtension {
 
     Sequences sequences() {
         return sequences;
+    }
+
+    PartitionTransactions transactions() {
+        return transactions;
+    }
+
+    Markers markers() {
+        return markers;
+    }
+
+    TransactionStore transactionalIds() {
+        return transactionalIds;
     }
 
     History history() {

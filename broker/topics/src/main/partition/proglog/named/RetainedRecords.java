@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import proglog.CorruptLogException;
@@ -29,6 +30,7 @@ final class RetainedRecords implements AppliedRecords {
     private final AppliedRecords stored;
     private final Supplier<Optional<SealedStore>> stores;
     private final LongSupplier trimmed;
+    private final LongConsumer onRestored;
     private volatile Optional<CompactedPart> cached = Optional.empty(); // any thread may replace it
 
     private interface Reading<T> {
@@ -36,8 +38,13 @@ final class RetainedRecords implements AppliedRecords {
     }
 
     /// @param stores returns the current file of the compacted part
+    /// @param onRestored gets the next offset of each snapshot that is restored
     RetainedRecords(
-            AppliedRecords stored, Supplier<Optional<SealedStore>> stores, LongSupplier trimmed) {
+            AppliedRecords stored,
+            Supplier<Optional<SealedStore>> stores,
+            LongSupplier trimmed,
+            LongConsumer onRestored) {
+        this.onRestored = onRestored;
         this.stored = stored;
         this.stores = stores;
         this.trimmed = trimmed;
@@ -238,6 +245,7 @@ final class RetainedRecords implements AppliedRecords {
     @Override
     public void restored(long nextOffset) {
         stored.restored(nextOffset);
+        onRestored.accept(nextOffset);
     }
 
     @Override

@@ -181,6 +181,11 @@ final class Sequences {
         return !applied.of(producer).isEmpty();
     }
 
+    /// Whether a batch of `producer` is remembered, or is proposed in this term.
+    synchronized boolean knows(long producer) {
+        return proposed.containsKey(producer) || remembers(producer);
+    }
+
     private void requireRoom(int hour) {
         if (applied.size() < MAX_BATCHES || applied.isDue(hour)) {
             return;

@@ -268,6 +268,10 @@ final class Replica implements AutoCloseable {
         return partition;
     }
 
+    ReplicaState replicated() {
+        return state;
+    }
+
     GroupStore groups() {
         return groups;
     }

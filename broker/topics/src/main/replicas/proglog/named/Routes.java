@@ -99,6 +99,11 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                 .filter(replica -> !replica.mayLackTombstones());
     }
 
+    /// The replica on this node, if it is the leader.
+    Optional<Replica> leading(LogState partition) {
+        return reconciler.open(partition).filter(replica -> replica.partition().leads());
+    }
+
     /// The node that leads, unless it is down.
     Optional<PartitionLeader> leader(LogState partition) {
         return reconciler

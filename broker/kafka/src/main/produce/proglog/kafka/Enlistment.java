@@ -1,0 +1,142 @@
+package proglog.kafka;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.errors.ConcurrentTransactionsException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.named.Partition;
+import proglog.named.Topics;
+import proglog.named.Transactions;
+import proglog.named.v1.LogState;
+import proglog.named.v1.ProducerEpoch;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+
+/// Opens a producer's transaction in the partitions of one Produce request, with one call to the
+/// coordinator. A partition in which the transaction is open needs no call. Only the connection's
+/// thread uses it.
+final class Enlistment {
+
+    private static final short ABORTABLE_FROM = 11;
+    private static final short ADDS_FROM = 12; // KIP-890
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final Topics topics;
+    private final Transactions transactions;
+    private final ProduceRequestData request;
+    private final short version;
+    private final Connection connection;
+    private final LongSupplier producerBytes;
+    private Optional<Call> call = Optional.empty();
+
+    private record Call(ProducerEpoch producer, CompletableFuture<?> done) {}
+
+    /// @param producerBytes the memory in which the node remembers producers and their transactions
+    Enlistment(
+            Topics topics,
+            ProduceRequestData request,
+            short version,
+            Connection connection,
+            LongSupplier producerBytes) {
+        this.topics = topics;
+        this.transactions = topics.transactions();
+        this.request = request;
+        this.version = version;
+        this.connection = connection;
+        this.producerBytes = producerBytes;
+    }
+
+    /// Returns once the transactional `batch` may be appended to `partition`.
+    void require(LogState partition, RecordBatch batch) {
+        if (request.transactionalId() == null) {
+            throw Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception(
+                    "a transactional batch needs a transactional id");
+        }
+        connection.caller().requireOnTransaction(request.transactionalId());
+        ProducerEpoch producer =
+                TransactionErrors.producer(batch.producerId(), batch.producerEpoch());
+        if (!transactions.hasBegun(partition, producer)) {
+            call = call.or(() -> Optional.of(new Call(producer, begin(producer))));
+            if (!call.orElseThrow().producer().equals(producer)) {
+                throw Errors.INVALID_PRODUCER_ID_MAPPING.exception(
+                        "the batches of a request must have one producer");
+            }
+            await(call.orElseThrow().done());
+        }
+        // Each transaction has an epoch of its own, so no forgotten producer continues a sequence.
+        if (version >= ADDS_FROM
+                && batch.baseSequence() != 0
+                && !transactions.knows(partition, producer)) {
+            throw Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.exception(
+                    "the transaction's first batch is missing");
+        }
+    }
+
+    private CompletableFuture<?> begin(ProducerEpoch producer) {
+        if (producerBytes.getAsLong() > 2 * Limits.PRODUCERS_BYTES) {
+            throw Errors.POLICY_VIOLATION.exception(
+                    "producers and aborted transactions take %s bytes, a quarter of the heap: raise -Xmx, or trim or compact the topics with many aborts"
+                            .formatted(2 * Limits.PRODUCERS_BYTES));
+        }
+        List<LogState> partitions = new ArrayList<>();
+        for (ProduceRequestData.TopicProduceData topic : request.topicData()) {
+            if (connection.caller().may(Authorizer.LOGS + topic.name(), Action.PRODUCE)) {
+                topic.partitionData()
+                        .forEach(sent ->
+                                topics.partition(topic.name(), sent.index())
+                                        .filter(partition ->
+                                                !transactions.hasBegun(partition, producer))
+                                        .ifPresent(partitions::add));
+            }
+        }
+        String id = request.transactionalId();
+        return CompletableFuture.runAsync(
+                () ->
+                        transactions.begin(
+                                id,
+                                producer,
+                                partitions,
+                                version >= ADDS_FROM,
+                                Deadline.after(PATIENCE)),
+                Thread.ofVirtual().name("kafka-transaction")::start);
+    }
+
+    // Every producer retries NOT_ENOUGH_REPLICAS, and keeps its leader.
+    private void await(CompletableFuture<?> done) {
+        if (!done.isDone()) {
+            var _ = done.whenComplete((_, _) -> connection.wake());
+            connection.await(done::isDone, Deadline.after(PATIENCE));
+        }
+        try {
+            TransactionErrors.translating(
+                    false,
+                    () -> {
+                        var _ = Deadline.after(Duration.ZERO).await(done);
+                    });
+        } catch (CommitLogException | ConcurrentTransactionsException failure) {
+            throw Errors.NOT_ENOUGH_REPLICAS.exception(
+                    "the transaction cannot begin yet: " + failure.getMessage());
+        } catch (InvalidTxnStateException rejection) {
+            throw version >= ABORTABLE_FROM
+                    ? Errors.TRANSACTION_ABORTABLE.exception(rejection.getMessage())
+                    : rejection;
+        }
+    }
+
+    /// Fails if the batch at `offset` was stored after its transaction had ended.
+    static void requireInTransaction(Partition partition, long offset) {
+        if (partition.transactions().isAborted(offset)) {
+            throw Errors.INVALID_PRODUCER_EPOCH.exception(
+                    "the transaction has ended, so the batch is aborted");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package proglog.kafka;
+
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import proglog.grpc.RejectedException;
+import proglog.named.v1.ProducerEpoch;
+
+/// Turns the failures of [proglog.named.Transactions] into Kafka's errors.
+final class TransactionErrors {
+
+    private TransactionErrors() {}
+
+    static ProducerEpoch producer(long id, short epoch) {
+        return ProducerEpoch.newBuilder().setId(id).setEpoch(epoch).build();
+    }
+
+    /// Runs `work` on the coordinator, and returns its error.
+    ///
+    /// @param knowsFenced whether the request's version has `PRODUCER_FENCED`
+    static ApiError of(boolean knowsFenced, Runnable work) {
+        return KafkaErrors.ofGroup(() -> translating(knowsFenced, work));
+    }
+
+    /// Runs `work`, and throws a rejection of the coordinator as an `ApiException`.
+    static void translating(boolean knowsFenced, Runnable work) {
+        try {
+            work.run();
+        } catch (IllegalArgumentException rejection) {
+            Errors error =
+                    Errors.valueOf(
+                            RejectedException.reasonOf(rejection).orElseThrow(() -> rejection));
+            throw (error == Errors.PRODUCER_FENCED && !knowsFenced
+                            ? Errors.INVALID_PRODUCER_EPOCH
+                            : error)
+                    .exception(rejection.getMessage());
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package proglog.kafka;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsResponseData;
+import org.apache.kafka.common.message.DescribeTransactionsResponseData.TopicData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerPartitionResult;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import proglog.named.Topics;
+import proglog.named.v1.LogState;
+import proglog.named.v1.TransactionState;
+
+/// Lists, describes and aborts transactions, as `kafka-transactions` asks. Thread-safe.
+record TransactionAdminApi(Topics topics) {
+
+    private static final Set<String> STATES =
+            Set.of(
+                    "Empty",
+                    "Ongoing",
+                    "PrepareCommit",
+                    "PrepareAbort",
+                    "CompleteCommit",
+                    "CompleteAbort",
+                    "Dead",
+                    "PrepareEpochFence");
+
+    private static String name(TransactionState state) {
+        return switch (state.getPhase()) {
+            case PHASE_EMPTY -> "Empty";
+            case PHASE_ONGOING -> "Ongoing";
+            case PHASE_PREPARE_COMMIT -> "PrepareCommit";
+            case PHASE_PREPARE_ABORT -> "PrepareAbort";
+            case PHASE_COMPLETE_COMMIT -> "CompleteCommit";
+            case PHASE_COMPLETE_ABORT -> "CompleteAbort";
+            case PHASE_UNSPECIFIED, UNRECOGNIZED -> "Dead";
+        };
+    }
+
+    private static long began(TransactionState state) {
+        return state.getBeganMillis() == 0 ? -1 : state.getBeganMillis();
+    }
+
+    ListTransactionsResponseData list(ListTransactionsRequestData asked, Caller caller) {
+        var response = new ListTransactionsResponseData();
+        ApiError error =
+                TransactionErrors.of(
+                        true,
+                        () -> {
+                            Predicate<TransactionState> isWanted = filter(asked);
+                            response.setUnknownStateFilters(
+                                            asked.stateFilters().stream()
+                                                    .filter(state -> !STATES.contains(state))
+                                                    .distinct()
+                                                    .toList())
+                                    .setTransactionStates(
+                                            topics
+                                                    .transactions()
+                                                    .list(TransactionsApi.deadline())
+                                                    .stream()
+                                                    .filter(
+                                                            isWanted.and(state ->
+                                                                    caller.seesTransaction(
+                                                                            state.getId())))
+                                                    .map(state ->
+                                                            new ListTransactionsResponseData
+                                                                            .TransactionState()
+                                                                    .setTransactionalId(
+                                                                            state.getId())
+                                                                    .setProducerId(
+                                                                            state.getProducer()
+                                                                                    .getId())
+                                                                    .setTransactionState(
+                                                                            name(state)))
+                                                    .toList());
+                        });
+        // The admin client asks every broker, and retries only this error.
+        boolean isRetried =
+                error.is(Errors.NOT_COORDINATOR) || error.is(Errors.COORDINATOR_NOT_AVAILABLE);
+        return response.setErrorCode(
+                (isRetried ? Errors.COORDINATOR_LOAD_IN_PROGRESS : error.error()).code());
+    }
+
+    private static Predicate<TransactionState> filter(ListTransactionsRequestData asked) {
+        Set<String> states = new HashSet<>(asked.stateFilters());
+        Set<Long> producers = new HashSet<>(asked.producerIdFilters());
+        Predicate<String> matches = pattern(asked);
+        long now = System.currentTimeMillis();
+        return state ->
+                (states.isEmpty() || states.contains(name(state)))
+                        && (producers.isEmpty() || producers.contains(state.getProducer().getId()))
+                        && (asked.durationFilter() < 0
+                                || now - began(state) > asked.durationFilter())
+                        && matches.test(state.getId());
+    }
+
+    private static Predicate<String> pattern(ListTransactionsRequestData asked) {
+        String pattern = asked.transactionalIdPattern();
+        try {
+            return pattern == null || pattern.isEmpty()
+                    ? _ -> true
+                    : Pattern.compile(pattern)::matches;
+        } catch (PatternSyntaxException malformed) {
+            throw Errors.INVALID_REGULAR_EXPRESSION.exception(malformed.getMessage());
+        }
+    }
+
+    DescribeTransactionsResponseData describe(
+            DescribeTransactionsRequestData asked, Caller caller) {
+        var response = new DescribeTransactionsResponseData();
+        for (String id : asked.transactionalIds().stream().distinct().toList()) {
+            var result =
+                    new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
+            ApiError error =
+                    TransactionErrors.of(
+                            true,
+                            () -> {
+                                caller.requireToSeeTransaction(id);
+                                if (id.isEmpty()) {
+                                    throw Errors.INVALID_REQUEST.exception(
+                                            "the transactional id is empty");
+                                }
+                                describe(
+                                        topics.transactions()
+                                                .describe(id, TransactionsApi.deadline())
+                                                .orElseThrow(
+                                                        Errors.TRANSACTIONAL_ID_NOT_FOUND
+                                                                ::exception),
+                                        result,
+                                        caller);
+                            });
+            response.transactionStates().add(result.setErrorCode(error.error().code()));
+        }
+        return response;
+    }
+
+    private void describe(
+            TransactionState state,
+            DescribeTransactionsResponseData.TransactionState result,
+            Caller caller) {
+        result.setProducerId(state.getProducer().getId())
+                .setProducerEpoch((short) state.getProducer().getEpoch())
+                .setTransactionState(name(state))
+                .setTransactionTimeoutMs(state.getTimeoutMillis())
+                .setTransactionStartTimeMs(began(state));
+        for (String topic :
+                state.getPartitionsMap().values().stream()
+                        .map(Topics::ofLog)
+                        .distinct()
+                        .sorted()
+                        .filter(caller::sees)
+                        .toList()) {
+            TopicData shown = new TopicData().setTopic(topic);
+            List<LogState> partitions = topics.partitions(topic);
+            for (int index = 0; index < partitions.size(); index++) {
+                if (state.containsPartitions(partitions.get(index).getId())) {
+                    shown.partitions().add(index);
+                }
+            }
+            result.topics().add(shown);
+        }
+    }
+
+    /// Serves `WriteTxnMarkers`. Kafka would abort the transaction in the named partition only,
+    /// which tears it. Here the coordinator aborts it in all.
+    WriteTxnMarkersResponseData abort(WriteTxnMarkersRequestData asked, Caller caller) {
+        var response = new WriteTxnMarkersResponseData();
+        for (WritableTxnMarker marker : asked.markers()) {
+            var ofMarker = new WritableTxnMarkerResult().setProducerId(marker.producerId());
+            response.markers().add(ofMarker);
+            for (var topic : marker.topics()) {
+                var ofTopic = new WritableTxnMarkerTopicResult().setName(topic.name());
+                ofMarker.topics().add(ofTopic);
+                for (int index : topic.partitionIndexes()) {
+                    ApiError error =
+                            KafkaErrors.ofPartition(
+                                    () -> abort(marker, topic.name(), index, caller));
+                    ofTopic.partitions()
+                            .add(
+                                    new WritableTxnMarkerPartitionResult()
+                                            .setPartitionIndex(index)
+                                            .setErrorCode(error.error().code()));
+                }
+            }
+        }
+        return response;
+    }
+
+    private void abort(WritableTxnMarker marker, String topic, int index, Caller caller) {
+        caller.requireToMove(topic);
+        if (marker.transactionResult()) {
+            throw Errors.INVALID_REQUEST.exception("only its producer can commit a transaction");
+        }
+        LogState partition =
+                topics.partition(topic, index).orElseThrow(() -> KafkaErrors.unknown(topics));
+        TransactionErrors.translating(
+                false,
+                () ->
+                        topics.transactions()
+                                .abort(
+                                        partition,
+                                        TransactionErrors.producer(
+                                                marker.producerId(), marker.producerEpoch()),
+                                        TransactionsApi.deadline()));
+    }
+}

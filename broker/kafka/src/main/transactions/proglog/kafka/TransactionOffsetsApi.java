@@ -1,0 +1,111 @@
+package proglog.kafka;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongToIntFunction;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
+import org.apache.kafka.common.requests.ApiError;
+import proglog.named.Topics;
+import proglog.named.v1.Group;
+
+/// Serves `TxnOffsetCommit`. The offsets wait in their transaction. Thread-safe.
+///
+/// The member is checked and the offsets are proposed under the group coordinator's lock. So they
+/// are pending before a rebalance gives their partitions to another member, which then waits for
+/// the transaction's end.
+record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi commits) {
+
+    private static final short ADDS_FROM = 5; // KIP-890
+
+    TxnOffsetCommitResponseData commit(
+            TxnOffsetCommitRequestData asked, short version, Connection connection) {
+        Caller caller = connection.caller();
+        TransactionsApi.require(asked.transactionalId(), caller);
+        GroupsApi.requireForCommits(asked.groupId(), caller);
+        asked.topics()
+                .forEach(topic ->
+                        commits.learnOf(
+                                topic.name(),
+                                topic.partitions().stream().mapToInt(one -> one.partitionIndex())));
+        var response = new TxnOffsetCommitResponseData();
+        Group.Builder change = Group.newBuilder().setName(asked.groupId());
+        List<TxnOffsetCommitResponsePartition> valid = new ArrayList<>();
+        for (var topic : asked.topics()) {
+            var ofTopic = new TxnOffsetCommitResponseTopic().setName(topic.name());
+            response.topics().add(ofTopic);
+            for (var partition : topic.partitions()) {
+                var result =
+                        new TxnOffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex());
+                ApiError error =
+                        KafkaErrors.ofGroup(() -> {
+                            change.putCommits(
+                                    commits.id(topic.name(), partition.partitionIndex(), caller),
+                                    CommitsApi.commit(
+                                                    partition.committedOffset(),
+                                                    partition.committedLeaderEpoch(),
+                                                    partition.committedMetadata())
+                                            .build());
+                            valid.add(result);
+                        });
+                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+            }
+        }
+        if (!valid.isEmpty()) {
+            ApiError error =
+                    TransactionErrors.of(false, () -> store(asked, version, change, connection));
+            valid.forEach(result -> result.setErrorCode(error.error().code()));
+        }
+        return response;
+    }
+
+    private void store(
+            TxnOffsetCommitRequestData asked,
+            short version,
+            Group.Builder change,
+            Connection connection) {
+        Group offsets =
+                coordinator.with(led -> {
+                    LongToIntFunction epochs = requireMember(led, asked, change);
+                    CommitsApi.requireRoom(
+                            led, led.stored(asked.groupId()), change, asked.generationId() >= 0);
+                    Map.copyOf(change.getCommitsMap())
+                            .forEach((id, commit) ->
+                                    change.putCommits(
+                                            id,
+                                            commit.toBuilder()
+                                                    .setLogEpoch(epochs.applyAsInt(id))
+                                                    .build()));
+                    return GroupExpiry.dated(change, System.currentTimeMillis());
+                });
+        LateEnds.carried(
+                connection,
+                topics.transactions()
+                        .commitOffsets(
+                                asked.transactionalId(),
+                                TransactionErrors.producer(
+                                        asked.producerId(), asked.producerEpoch()),
+                                offsets,
+                                version >= ADDS_FROM,
+                                propose ->
+                                        coordinator.with(led -> {
+                                            var _ = requireMember(led, asked, change);
+                                            return propose.get();
+                                        }),
+                                TransactionsApi.deadline()));
+    }
+
+    private static LongToIntFunction requireMember(
+            Coordinator.Term led, TxnOffsetCommitRequestData asked, Group.Builder change) {
+        return led.requireMayCommitInTransaction(
+                asked.groupId(),
+                asked.memberId(),
+                asked.groupInstanceId(),
+                asked.generationId(),
+                change.getCommitsMap().keySet());
+    }
+}

@@ -1,0 +1,216 @@
+package proglog.named;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.grpc.RejectedException;
+import proglog.named.v1.Group;
+import proglog.named.v1.JoinRequest;
+import proglog.named.v1.LogState;
+import proglog.named.v1.Marker;
+import proglog.named.v1.OpenTransaction;
+import proglog.named.v1.ProducerEpoch;
+import proglog.named.v1.TransactionState;
+
+/// Transactions as Kafka's port sees them. Thread-safe.
+///
+/// [#begin] and [#abort] are for the leader of a partition, and the other calls are for the leader
+/// of `kafka:groups`. A call fails with a [proglog.CommitLogException] that the client retries, or
+/// with a rejection whose [reason][RejectedException#reasonOf] names one of Kafka's errors.
+public final class Transactions {
+
+    private final Routes routes;
+    private final TransactionRoutes calls;
+
+    Transactions(Routes routes, TransactionRoutes calls) {
+        this.routes = routes;
+        this.calls = calls;
+    }
+
+    /// Whether all nodes know transactions. Does not block.
+    public boolean areAvailable() {
+        return routes.node().registry().mayUse(ClusterFormat.TRANSACTIONS);
+    }
+
+    /// Makes the cluster use their format, or fails with `FAILED_PRECONDITION` during an upgrade.
+    public void enable(Deadline deadline) {
+        routes.node().registry().use(ClusterFormat.TRANSACTIONS, "transactions", deadline);
+    }
+
+    /// Gives `id` a producer, after it has aborted the transaction of the one before.
+    ///
+    /// @param present the producer, if it asks for a new epoch
+    public ProducerEpoch init(
+            String id, int timeoutMillis, Optional<ProducerEpoch> present, Deadline deadline) {
+        TransactionCoordinator coordinator = calls.coordinator();
+        enable(deadline);
+        while (true) {
+            TransactionState state =
+                    coordinator.change(id, one -> one.init(timeoutMillis, present), deadline);
+            if (state.getPhase() == TransactionState.Phase.PHASE_EMPTY) {
+                return state.getProducer();
+            }
+        }
+    }
+
+    /// Adds `partitions` to the transaction of `producer`.
+    public TransactionState add(
+            String id, ProducerEpoch producer, Collection<LogState> partitions, Deadline deadline) {
+        return calls.coordinator()
+                .change(id, one -> one.join(producer, names(partitions), true), deadline);
+    }
+
+    private static Map<Long, String> names(Collection<LogState> partitions) {
+        return partitions.stream()
+                .collect(Collectors.toMap(LogState::getId, LogState::getName, (one, _) -> one));
+    }
+
+    /// Lets the transaction of `producer` commit the `offsets` of a group, which may be none.
+    ///
+    /// @param adds whether the producer need not have added the group before
+    /// @param guard runs the proposal if the group accepts the offsets now, and does not wait
+    public TransactionState commitOffsets(
+            String id,
+            ProducerEpoch producer,
+            Group offsets,
+            boolean adds,
+            Function<Supplier<CompletableFuture<?>>, CompletableFuture<?>> guard,
+            Deadline deadline) {
+        return calls.coordinator()
+                .change(
+                        id,
+                        one -> one.commitOffsets(producer, offsets, adds),
+                        guard::apply,
+                        deadline);
+    }
+
+    /// Decides the transaction of `producer`, and returns the producer for the next one.
+    ///
+    /// @param bumps whether the producer expects a new epoch, as in KIP-890
+    /// @param check sees the producer's ongoing transaction before the decision, and may throw
+    public ProducerEpoch end(
+            String id,
+            ProducerEpoch producer,
+            boolean commits,
+            boolean bumps,
+            Consumer<TransactionState> check,
+            Deadline deadline) {
+        return calls.coordinator()
+                .change(
+                        id,
+                        one -> {
+                            if (Transaction.isOngoing(one.state())
+                                    && one.state().getProducer().equals(producer)) {
+                                check.accept(one.state());
+                            }
+                            return one.end(producer, commits, bumps);
+                        },
+                        deadline)
+                .getProducer();
+    }
+
+    /// The state of `id`; empty if the id is unknown.
+    public Optional<TransactionState> describe(String id, Deadline deadline) {
+        return Optional.of(calls.coordinator().change(id, Transaction::state, deadline))
+                .filter(state -> state.getRevision() > 0);
+    }
+
+    /// The states of all ids; none unless this node is the coordinator.
+    public List<TransactionState> list(Deadline deadline) {
+        return calls.led().map(coordinator -> coordinator.all(deadline)).orElse(List.of());
+    }
+
+    /// The ids of the partitions for which an undecided transaction has an offset of `group`. Call
+    /// this after a barrier, and before reading the group.
+    public Set<Long> pendingOffsets(String group) {
+        return calls
+                .ledGroups()
+                .orElseThrow(() -> new LogUnavailableException("this node is not the coordinator"))
+                .replicated()
+                .transactionalIds()
+                .unfinished()
+                .stream()
+                .filter(Transaction::isOngoing)
+                .flatMap(state ->
+                        state
+                                .getOffsetsOrDefault(group, Group.getDefaultInstance())
+                                .getCommitsMap()
+                                .keySet()
+                                .stream())
+                .collect(Collectors.toSet());
+    }
+
+    /// Whether this node leads `partition`, and takes batches of `producer` there without [#begin].
+    public boolean hasBegun(LogState partition, ProducerEpoch producer) {
+        return routes.leading(partition)
+                .filter(replica -> replica.replicated().markers().admit(producer))
+                .isPresent();
+    }
+
+    /// Whether this node leads `partition`, and has a stored or proposed batch of `producer` there.
+    public boolean knows(LogState partition, ProducerEpoch producer) {
+        return routes.leading(partition)
+                .filter(replica -> replica.replicated().sequences().knows(producer.getId()))
+                .isPresent();
+    }
+
+    /// Asks the coordinator whether `producer` may write to `partitions`, and opens its transaction
+    /// in those that this node leads.
+    ///
+    /// @param adds whether the producer need not have added them, as in KIP-890
+    public void begin(
+            String id,
+            ProducerEpoch producer,
+            Collection<LogState> partitions,
+            boolean adds,
+            Deadline deadline) {
+        Marker marker =
+                calls.join(
+                        JoinRequest.newBuilder()
+                                .setId(id)
+                                .setProducer(producer)
+                                .putAllPartitions(names(partitions))
+                                .setAdds(adds)
+                                .build(),
+                        deadline);
+        partitions.forEach(partition ->
+                routes.leading(partition)
+                        .ifPresent(replica -> replica.replicated().markers().begin(marker)));
+    }
+
+    /// Aborts the transaction that `producer` has open in `partition`, and so in all its
+    /// partitions, unless it is committed.
+    public void abort(LogState partition, ProducerEpoch producer, Deadline deadline) {
+        Replica replica =
+                routes.leading(partition)
+                        .orElseThrow(() ->
+                                new LogUnavailableException(
+                                        "this node does not lead the partition"));
+        for (OpenTransaction open : replica.partition().transactions().open()) {
+            ProducerEpoch writer = open.getBegin().getProducer();
+            if (writer.getId() == producer.getId() && producer.getEpoch() < writer.getEpoch()) {
+                throw new RejectedException(
+                        "INVALID_PRODUCER_EPOCH", "the open transaction has a later epoch");
+            } else if (writer.getId() == producer.getId()) {
+                Marker outcome =
+                        calls.resolve(
+                                open.getBegin().toBuilder().setKind(Marker.Kind.KIND_ABORT).build(),
+                                deadline);
+                replica.replicated().markers().end(outcome, deadline);
+                if (outcome.getKind() == Marker.Kind.KIND_COMMIT) {
+                    throw new RejectedException(
+                            "INVALID_TXN_STATE", "the transaction is committed");
+                }
+            }
+        }
+    }
+}

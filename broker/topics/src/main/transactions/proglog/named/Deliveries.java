@@ -1,0 +1,92 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.named.v1.EndRequest;
+import proglog.named.v1.Marker;
+import proglog.named.v1.TransactionState;
+
+/// Brings the markers of prepared transactions to their partitions, each on a thread of its own.
+/// Nothing here is stored: a new coordinator delivers again, and a partition ignores a marker that
+/// it has. Thread-safe.
+final class Deliveries {
+
+    private static final Duration ATTEMPTS = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(25);
+
+    private final BiConsumer<EndRequest, Deadline> partitions;
+    private final Map<Marker, CompletableFuture<Void>> begun = new ConcurrentHashMap<>();
+
+    /// @param partitions returns once the partition has the marker, or is deleted
+    Deliveries(BiConsumer<EndRequest, Deadline> partitions) {
+        this.partitions = partitions;
+    }
+
+    /// The delivery for the prepared `state`. It begins now if there is none, or if it has failed.
+    CompletableFuture<Void> of(TransactionState state) {
+        return begun.compute(
+                Transaction.marker(state),
+                (marker, earlier) ->
+                        earlier == null || earlier.isCompletedExceptionally()
+                                ? begin(state, marker)
+                                : earlier);
+    }
+
+    private CompletableFuture<Void> begin(TransactionState state, Marker marker) {
+        return CompletableFuture.allOf(
+                state.getPartitionsMap().entrySet().stream()
+                        .map(partition ->
+                                EndRequest.newBuilder()
+                                        .setPartitionId(partition.getKey())
+                                        .setPartition(partition.getValue())
+                                        .setMarker(marker)
+                                        .build())
+                        .map(request ->
+                                CompletableFuture.runAsync(
+                                        () -> deliver(request),
+                                        Thread.ofVirtual().name("log-marker")::start))
+                        .toArray(CompletableFuture[]::new));
+    }
+
+    private void deliver(EndRequest request) {
+        Deadline deadline = Deadline.after(ATTEMPTS);
+        while (true) {
+            try {
+                partitions.accept(request, deadline);
+                return;
+            } catch (CommitLogException failure) {
+                if (!deadline.pause(PAUSE)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /// `state`, which is complete if all its markers have been delivered.
+    TransactionState settled(TransactionState state) {
+        CompletableFuture<Void> delivery =
+                Transaction.isPrepared(state) ? begun.get(Transaction.marker(state)) : null;
+        return delivery != null && delivery.isDone() && !delivery.isCompletedExceptionally()
+                ? Transaction.completed(state)
+                : state;
+    }
+
+    /// Evicts the finished deliveries of all transactions but the `unfinished` ones.
+    void retain(Collection<TransactionState> unfinished) {
+        Set<Marker> finished =
+                begun.entrySet().stream()
+                        .filter(one -> one.getValue().isDone())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        unfinished.forEach(state -> finished.remove(Transaction.marker(state)));
+        finished.forEach(begun::remove);
+    }
+}

@@ -1,0 +1,281 @@
+package proglog.named;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.LongSupplier;
+import proglog.CorruptLogException;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.named.v1.Marker;
+import proglog.named.v1.OpenTransaction;
+import proglog.named.v1.PartitionTransactionsState;
+import proglog.named.v1.ProducerEpoch;
+
+/// The transactions of one partition, as far as this replica has applied its Raft log: which are
+/// open, which records are aborted, and so the last stable offset. Thread-safe; only one thread
+/// applies.
+///
+/// ```text
+///   entries   BEGIN a   a a   BEGIN b   b   a   ABORT a   b   a
+///   offsets             0 1             2   3             4   5
+///   aborted             ─────              ───               ───    5 had no open transaction
+///                                       ▲ the last stable offset, until b ends
+/// ```
+///
+/// A marker is a Raft command without an offset. The partition remembers the number of each
+/// producer's last ended transaction, and ignores a `BEGIN` up to that number. A marker ends only
+/// its own transaction.
+///
+/// Readers of the log are woken before this class sees a batch. So the last stable offset is
+/// published here, and never derived from the end of the log.
+public final class PartitionTransactions {
+
+    /// With so many runs of aborted or undecided records, a partition takes no transactional batch.
+    static final int MAX_RANGES = 1_000_000;
+
+    private static final Duration REMEMBERED = Duration.ofHours(1); // far longer than any call
+    private static final int RANGES_OF_A_READ = 256;
+    private static final int BYTES_OF_A_RANGE = 16;
+    private static final int BYTES_OF_A_PRODUCER = 200;
+
+    private final LongSupplier compactedEnd;
+    // The lock of this object guards all fields. It is held during no call to another class.
+    private final Map<Long, Open> open = new HashMap<>(); // by producer id
+    private final SequencedMap<Long, Marker> ended = new LinkedHashMap<>(); // the oldest first
+    private OffsetRanges aborted = new OffsetRanges();
+    private long end; // of the applied records
+    private long trimmed;
+    private long forgotten; // the aborted records below it are trimmed or compacted away
+    private volatile long stable; // read without the lock
+
+    private record Open(Marker begin, OffsetRanges offsets) {
+
+        long first() {
+            return offsets.size() == 0 ? Long.MAX_VALUE : offsets.get(0).first();
+        }
+
+        OpenTransaction encode(int ranges) {
+            List<Long> bounds = offsets.bounds().subList(0, 2 * Math.min(ranges, offsets.size()));
+            return OpenTransaction.newBuilder().setBegin(begin).addAllOffsets(bounds).build();
+        }
+    }
+
+    /// @param compactedEnd returns the end of the replica's compacted part, which has no aborted
+    ///   record
+    PartitionTransactions(LongSupplier compactedEnd) {
+        this.compactedEnd = compactedEnd;
+    }
+
+    /// The last stable offset of a replica that holds the offsets `held`: each record below it is
+    /// committed or aborted.
+    public long stableOffset(OffsetRange held) {
+        return Math.clamp(stable, held.first(), held.next());
+    }
+
+    /// What may be read from `offset` on. Fails with [OffsetOutOfRangeException] below a trim.
+    public Committed committedFrom(long offset) {
+        long compacted = compactedEnd.getAsLong();
+        return offset < compacted ? new Committed(compacted, List.of()) : uncompactedFrom(offset);
+    }
+
+    private synchronized Committed uncompactedFrom(long offset) {
+        if (offset < trimmed) {
+            throw new OffsetOutOfRangeException(
+                    offset, new OffsetRange(trimmed, Math.max(trimmed, end)));
+        }
+        if (offset < forgotten) {
+            throw new LogUnavailableException("the replica is replacing its compacted records");
+        }
+        List<OffsetRange> ranges = aborted.from(offset, RANGES_OF_A_READ);
+        long known =
+                ranges.size() < RANGES_OF_A_READ
+                        ? stable
+                        : Math.min(stable, ranges.getLast().next());
+        return new Committed(
+                known, ranges.stream().filter(range -> range.first() < known).toList());
+    }
+
+    /// Whether the record at `offset` is aborted. Fails unless this replica has applied it.
+    public synchronized boolean isAborted(long offset) {
+        if (offset >= end) {
+            throw new LogUnavailableException("the replica has not applied offset " + offset);
+        }
+        return aborted.at(offset).isPresent();
+    }
+
+    /// The open transactions, each with the first run of its records. The first one holds the last
+    /// stable offset back.
+    public synchronized List<OpenTransaction> open() {
+        return open.values().stream()
+                .sorted(Comparator.comparingLong(Open::first))
+                .map(one -> one.encode(1))
+                .toList();
+    }
+
+    synchronized boolean isOpen(ProducerEpoch producer) {
+        return find(producer).isPresent();
+    }
+
+    private Optional<Open> find(ProducerEpoch producer) {
+        return Optional.ofNullable(open.get(producer.getId()))
+                .filter(one -> one.begin().getProducer().equals(producer));
+    }
+
+    /// Whether the transaction of `marker` has ended here.
+    synchronized boolean hasEnded(Marker marker) {
+        Marker last = ended.get(marker.getProducer().getId());
+        return last != null && last.getNumber() >= marker.getNumber();
+    }
+
+    /// The offset at which compaction must end at the latest, if it wants to end at `wanted`. The
+    /// record before it is committed, because a compacted part ends with a record.
+    synchronized long cleanableEnd(long wanted) {
+        long limit = stable < end ? Math.min(wanted, stable) : wanted;
+        return aborted.at(limit - 1).map(OffsetRange::first).orElse(limit);
+    }
+
+    /// A copy of the aborted offsets.
+    synchronized OffsetRanges aborted() {
+        return new OffsetRanges(aborted.bounds());
+    }
+
+    /// The number of runs of aborted or undecided records.
+    synchronized int ranges() {
+        int ranges = aborted.size();
+        for (Open one : open.values()) {
+            ranges += one.offsets().size();
+        }
+        return ranges;
+    }
+
+    /// About how much memory all this takes.
+    synchronized long bytes() {
+        return (long) BYTES_OF_A_RANGE * ranges()
+                + (long) BYTES_OF_A_PRODUCER * (open.size() + ended.size());
+    }
+
+    /// Applies a marker. It also drops the ranges that compaction has removed. That must happen on
+    /// this thread, so that no snapshot has fewer ranges than its compacted part needs.
+    void apply(ByteBuffer command) {
+        try {
+            apply(Marker.parseFrom(command), compactedEnd.getAsLong());
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new CorruptLogException("a transaction's marker cannot be read", malformed);
+        }
+    }
+
+    private synchronized void apply(Marker marker, long compacted) {
+        long producer = marker.getProducer().getId();
+        boolean begins = marker.getKind() == Marker.Kind.KIND_BEGIN;
+        if (hasEnded(marker)) {
+            return;
+        }
+        Open before = open.get(producer);
+        if (before != null && before.begin().getNumber() < marker.getNumber()) {
+            close(before, false); // a recovery has lost its marker
+        } else if (before != null && before.begin().getNumber() == marker.getNumber() && !begins) {
+            close(before, marker.getKind() == Marker.Kind.KIND_COMMIT);
+        }
+        if (begins) {
+            open.putIfAbsent(producer, new Open(marker, new OffsetRanges()));
+        } else {
+            remember(marker);
+        }
+        forget(compacted);
+    }
+
+    private void close(Open transaction, boolean commits) {
+        open.remove(transaction.begin().getProducer().getId());
+        for (int i = 0; !commits && i < transaction.offsets().size(); i++) {
+            aborted.add(transaction.offsets().get(i));
+        }
+        publish();
+    }
+
+    private void remember(Marker marker) {
+        ended.putLast(marker.getProducer().getId(), marker.toBuilder().clearId().build());
+        while (marker.getMillis() - ended.firstEntry().getValue().getMillis()
+                > REMEMBERED.toMillis()) {
+            ended.pollFirstEntry();
+        }
+    }
+
+    private void forget(long offset) {
+        forgotten = Math.max(forgotten, offset);
+        aborted.removeBelow(forgotten);
+    }
+
+    /// Sees a batch that the log has applied.
+    ///
+    /// @param producer empty unless the batch is transactional
+    synchronized void applied(OffsetRange offsets, Optional<ProducerEpoch> producer) {
+        if (producer.isPresent()) {
+            find(producer.get()).map(Open::offsets).orElse(aborted).add(offsets);
+        }
+        end = offsets.next();
+        if (stable == offsets.first() && producer.isEmpty()) {
+            stable = end;
+        } else {
+            publish();
+        }
+    }
+
+    private void publish() {
+        long first = end;
+        for (Open one : open.values()) {
+            first = Math.min(first, one.first());
+        }
+        stable = first;
+    }
+
+    /// Sees that the records below `offset` are deleted.
+    synchronized void trim(long offset) {
+        trimmed = Math.max(trimmed, offset);
+        forget(offset);
+    }
+
+    /// Empty for a partition that has never had a transaction.
+    synchronized byte[] snapshot() {
+        if (open.isEmpty() && ended.isEmpty() && aborted.size() == 0) {
+            return new byte[0];
+        }
+        PartitionTransactionsState.Builder state =
+                PartitionTransactionsState.newBuilder()
+                        .addAllEnded(ended.values())
+                        .addAllAborted(aborted.bounds())
+                        .setForgotten(forgotten);
+        open.values().forEach(one -> state.addOpen(one.encode(Integer.MAX_VALUE)));
+        return state.build().toByteArray();
+    }
+
+    /// Replaces the state in one step. The last stable offset moves with [#restored].
+    synchronized void restore(byte[] snapshot) throws IOException {
+        PartitionTransactionsState state = PartitionTransactionsState.parseFrom(snapshot);
+        open.clear();
+        state.getOpenList()
+                .forEach(one ->
+                        open.put(
+                                one.getBegin().getProducer().getId(),
+                                new Open(one.getBegin(), new OffsetRanges(one.getOffsetsList()))));
+        ended.clear();
+        state.getEndedList().forEach(marker -> ended.put(marker.getProducer().getId(), marker));
+        aborted = new OffsetRanges(state.getAbortedList());
+        forgotten = state.getForgotten();
+    }
+
+    /// Sees the offset after the last record of the restored snapshot.
+    synchronized void restored(long nextOffset) {
+        end = nextOffset;
+        publish();
+    }
+}

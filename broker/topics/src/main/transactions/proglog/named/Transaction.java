@@ -1,0 +1,290 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import proglog.grpc.RejectedException;
+import proglog.named.v1.Group;
+import proglog.named.v1.Marker;
+import proglog.named.v1.ProducerEpoch;
+import proglog.named.v1.TransactionState;
+import proglog.named.v1.TransactionState.Phase;
+
+/// The rules for one transactional id. Each method returns the next state, or throws a
+/// [RejectedException] whose reason names one of Kafka's errors. Immutable.
+///
+/// ```text
+///             first partition       EndTxn, timeout,        each partition has
+///             or group              or a new producer       the marker
+///   Empty ───────────────▶ Ongoing ───────────────▶ Prepare… ───────────────▶ Complete…
+///                             ▲                                                  │
+///                             └──────────────── the next number ─────────────────┘
+/// ```
+///
+/// Each transaction of an id has a *number*, which its markers carry, and a transaction begins only
+/// when the one before is complete. Before a partition's leader takes a producer's first batch, it
+/// asks the coordinator for that number. Offsets of groups need no marker: they wait in the state,
+/// and the command that commits moves them.
+///
+/// Under KIP-890 each end also gives the producer a new epoch, so that a late request of one
+/// transaction is fenced in the next. The design leaves out two-phase commit (KIP-939).
+///
+/// @param millis the present time
+/// @param logEpoch the present epoch of the groups' partition; see [History]
+/// @param producerIds gives an id that no producer has
+record Transaction(TransactionState state, long millis, int logEpoch, LongSupplier producerIds) {
+
+    /// The reason for which a request must wait until the transaction before is complete.
+    static final String CONCURRENT = "CONCURRENT_TRANSACTIONS";
+
+    // A partition remembers a producer's sequence for a day, which must outlast its transaction.
+    private static final Duration MAX_TIMEOUT = Duration.ofHours(12);
+    private static final Duration EXPIRY = Duration.ofDays(7); // as in Kafka
+    private static final int LAST_EPOCH = Short.MAX_VALUE - 1; // as in Kafka
+
+    static boolean isOngoing(TransactionState state) {
+        return state.getPhase() == Phase.PHASE_ONGOING;
+    }
+
+    /// Whether the transaction is decided, but not complete.
+    static boolean isPrepared(TransactionState state) {
+        return state.getPhase() == Phase.PHASE_PREPARE_COMMIT
+                || state.getPhase() == Phase.PHASE_PREPARE_ABORT;
+    }
+
+    /// The marker of the latest transaction: its outcome, or else its beginning.
+    static Marker marker(TransactionState state) {
+        return Marker.newBuilder()
+                .setKind(
+                        isOngoing(state)
+                                ? Marker.Kind.KIND_BEGIN
+                                : hasOutcome(state, true)
+                                        ? Marker.Kind.KIND_COMMIT
+                                        : Marker.Kind.KIND_ABORT)
+                .setId(state.getId())
+                .setProducer(state.getWriter())
+                .setNumber(state.getNumber())
+                .setMillis(isOngoing(state) ? state.getBeganMillis() : state.getMillis())
+                .build();
+    }
+
+    private static boolean hasOutcome(TransactionState state, boolean commits) {
+        return switch (state.getPhase()) {
+            case PHASE_PREPARE_COMMIT, PHASE_COMPLETE_COMMIT -> commits;
+            case PHASE_PREPARE_ABORT, PHASE_COMPLETE_ABORT -> !commits;
+            case PHASE_UNSPECIFIED, PHASE_EMPTY, PHASE_ONGOING, UNRECOGNIZED -> false;
+        };
+    }
+
+    /// The prepared `state` once each partition has its marker.
+    static TransactionState completed(TransactionState state) {
+        return state.toBuilder()
+                .setPhase(
+                        hasOutcome(state, true)
+                                ? Phase.PHASE_COMPLETE_COMMIT
+                                : Phase.PHASE_COMPLETE_ABORT)
+                .clearPartitions()
+                .clearOffsets()
+                .build();
+    }
+
+    /// One step of `InitProducerId`. The caller repeats it until the phase is `Empty`.
+    ///
+    /// @param present the producer, if it asks for a new epoch and is not a successor
+    TransactionState init(int timeoutMillis, Optional<ProducerEpoch> present) {
+        if (timeoutMillis <= 0 || timeoutMillis > MAX_TIMEOUT.toMillis()) {
+            throw new RejectedException(
+                    "INVALID_TRANSACTION_TIMEOUT",
+                    "set transaction.timeout.ms to between 1 and " + MAX_TIMEOUT.toMillis());
+        }
+        boolean isRetry = present.filter(this::isPrevious).isPresent();
+        if (isLive()
+                && !isRetry
+                && present.filter(one -> !one.equals(state.getProducer())).isPresent()) {
+            throw fenced();
+        }
+        requireComplete();
+        if (isOngoing(state)) {
+            return forcedAbort(present.isPresent());
+        }
+        TransactionState.Builder next =
+                !isLive()
+                        ? state.toBuilder()
+                                .setProducer(newProducer())
+                                .clearPrevious()
+                                .setLogEpoch(logEpoch)
+                        : isRetry ? state.toBuilder() : withNewEpoch(present.isPresent());
+        return next.setPhase(Phase.PHASE_EMPTY)
+                .setTimeoutMillis(timeoutMillis)
+                .clearBeganMillis()
+                .build();
+    }
+
+    // After a restore or a recovery, epochs and numbers may have been used before.
+    private boolean isLive() {
+        return state.getPhase() != Phase.PHASE_UNSPECIFIED && state.getLogEpoch() == logEpoch;
+    }
+
+    private boolean isPrevious(ProducerEpoch producer) {
+        return isLive() && state.hasPrevious() && state.getPrevious().equals(producer);
+    }
+
+    private ProducerEpoch newProducer() {
+        return ProducerEpoch.newBuilder().setId(producerIds.getAsLong()).build();
+    }
+
+    /// @param staysOwner whether the present producer may learn the new epoch
+    private TransactionState.Builder withNewEpoch(boolean staysOwner) {
+        ProducerEpoch old = state.getProducer();
+        TransactionState.Builder next =
+                state.toBuilder()
+                        .setProducer(
+                                old.getEpoch() >= LAST_EPOCH
+                                        ? newProducer()
+                                        : old.toBuilder().setEpoch(old.getEpoch() + 1).build());
+        return staysOwner ? next.setPrevious(old) : next.clearPrevious();
+    }
+
+    private TransactionState forcedAbort(boolean staysOwner) {
+        return withNewEpoch(staysOwner)
+                .setPhase(Phase.PHASE_PREPARE_ABORT)
+                .setIsForced(true)
+                .build();
+    }
+
+    /// Aborts the transaction `number` if it is undecided, after its timeout or for an operator.
+    TransactionState abort(long number) {
+        return isOngoing(state) && state.getNumber() == number ? forcedAbort(true) : state;
+    }
+
+    /// How much longer the ongoing transaction may stay undecided.
+    Duration timeLeft() {
+        long timeout = isLive() ? state.getTimeoutMillis() : 0;
+        return Duration.ofMillis(Math.clamp(state.getBeganMillis() + timeout - millis, 0, timeout));
+    }
+
+    /// Deletes the id if it has been idle for a week.
+    TransactionState expire() {
+        return !isOngoing(state)
+                        && !isPrepared(state)
+                        && millis - state.getMillis() >= EXPIRY.toMillis()
+                ? TransactionState.newBuilder().setId(state.getId()).build()
+                : state;
+    }
+
+    /// Lets `producer` write to `partitions`, which are names by ids.
+    ///
+    /// @param adds whether the producer need not have added them before
+    TransactionState join(ProducerEpoch producer, Map<Long, String> partitions, boolean adds) {
+        boolean has = state.getPartitionsMap().keySet().containsAll(partitions.keySet());
+        return ongoing(producer, adds, has).putAllPartitions(partitions).build();
+    }
+
+    /// Adds a group, and the offsets that the transaction commits for it.
+    ///
+    /// @param adds whether the producer need not have added the group before
+    TransactionState commitOffsets(ProducerEpoch producer, Group offsets, boolean adds) {
+        TransactionState.Builder next =
+                ongoing(producer, adds, state.containsOffsets(offsets.getName()));
+        Group before = next.getOffsetsOrDefault(offsets.getName(), offsets);
+        return next.putOffsets(offsets.getName(), before.toBuilder().mergeFrom(offsets).build())
+                .build();
+    }
+
+    private TransactionState.Builder ongoing(
+            ProducerEpoch producer, boolean adds, boolean wasAdded) {
+        requireOwner(producer);
+        if (!adds && !(isOngoing(state) && wasAdded)) {
+            throw invalid("the producer has not added this partition or group to a transaction");
+        }
+        requireComplete();
+        return isOngoing(state) ? state.toBuilder() : begun(state.toBuilder()).clearPrevious();
+    }
+
+    private TransactionState.Builder begun(TransactionState.Builder next) {
+        return next.setPhase(Phase.PHASE_ONGOING)
+                .setNumber(state.getNumber() + 1)
+                .setWriter(state.getProducer())
+                .setBeganMillis(millis)
+                .clearIsForced();
+    }
+
+    /// `EndTxn`. A retry changes nothing, and succeeds as soon as the outcome is decided.
+    ///
+    /// @param bumps whether the producer expects a new epoch, as in KIP-890
+    TransactionState end(ProducerEpoch producer, boolean commits, boolean bumps) {
+        if (isPrevious(producer)) {
+            // A producer that is told of an invalid state gives up, while a fenced one starts over.
+            if (state.getPhase() == Phase.PHASE_EMPTY
+                    || (state.getIsForced() && (commits || !bumps))) {
+                throw fenced();
+            }
+            return retried(commits);
+        }
+        requireOwner(producer);
+        if (isOngoing(state)) {
+            return (bumps ? withNewEpoch(true) : state.toBuilder())
+                    .setPhase(commits ? Phase.PHASE_PREPARE_COMMIT : Phase.PHASE_PREPARE_ABORT)
+                    .build();
+        }
+        if (!bumps) {
+            return retried(commits);
+        }
+        requireComplete();
+        if (commits) {
+            throw invalid("the producer has no transaction to commit");
+        }
+        // The producer's first batch may be on its way. The new epoch fences that batch.
+        return begun(withNewEpoch(true)).setPhase(Phase.PHASE_COMPLETE_ABORT).build();
+    }
+
+    private TransactionState retried(boolean commits) {
+        if (!hasOutcome(state, commits)) {
+            throw invalid("the producer's last transaction has another outcome, or there is none");
+        }
+        return state;
+    }
+
+    /// What a partition must do with the transaction that `open` has begun there. An earlier
+    /// transaction is complete, so it is open only after a restore or a recovery.
+    Marker resolve(Marker open) {
+        boolean isLatest =
+                state.getNumber() == open.getNumber()
+                        && state.getWriter().equals(open.getProducer());
+        return isLatest
+                ? marker(state)
+                : open.toBuilder().setKind(Marker.Kind.KIND_ABORT).setMillis(millis).build();
+    }
+
+    private void requireOwner(ProducerEpoch producer) {
+        boolean isKnown = producer.getId() == state.getProducer().getId() || isPrevious(producer);
+        if (state.getPhase() == Phase.PHASE_UNSPECIFIED || (isLive() && !isKnown)) {
+            throw new RejectedException(
+                    "INVALID_PRODUCER_ID_MAPPING",
+                    "the transactional id has expired, or has another producer id: create a new"
+                            + " producer");
+        }
+        if (!isLive() || !producer.equals(state.getProducer())) {
+            throw fenced();
+        }
+    }
+
+    private void requireComplete() {
+        if (isPrepared(state)) {
+            throw new RejectedException(
+                    CONCURRENT, "a partition has not ended the last transaction yet; retry");
+        }
+    }
+
+    private static RejectedException fenced() {
+        return new RejectedException(
+                "PRODUCER_FENCED",
+                "the transactional id has a later producer, or the transaction has outlasted"
+                        + " transaction.timeout.ms");
+    }
+
+    private static RejectedException invalid(String reason) {
+        return new RejectedException("INVALID_TXN_STATE", reason);
+    }
+}

@@ -1,0 +1,348 @@
+package proglog.named;
+
+import com.google.common.util.concurrent.Striped;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.Bytes;
+import proglog.CommitLogException;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
+import proglog.consensus.Consensus;
+import proglog.consensus.Leadership;
+import proglog.grpc.RejectedException;
+import proglog.named.v1.JoinRequest;
+import proglog.named.v1.Marker;
+import proglog.named.v1.TransactionState;
+import proglog.named.v1.TransactionState.Phase;
+import proglog.security.LogText;
+
+/// Applies the rules of [Transaction] on the leader of `kafka:groups`. Thread-safe; one thread
+/// calls [#tick].
+///
+/// A change reads the applied state, computes the next one, and replicates that as a
+/// compare-and-set. So the coordinator has nothing to load in a new term, and a proposal with an
+/// unknown outcome cannot overwrite a later one. The lock of the id is held meanwhile, so that the
+/// state after the commit tells whether the change has won. Neither Raft's thread nor a delivery
+/// takes that lock. It is taken before the lock of the group coordinator.
+///
+/// A deposed leader may have a stale state. A request that would change nothing, or is rejected,
+/// therefore waits for a barrier and is judged again.
+final class TransactionCoordinator {
+
+    /// The memory for transactional ids, beyond which a new id is rejected.
+    static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+    /// The limit of one transaction's partitions and offsets.
+    static final int MAX_TRANSACTION_BYTES = 1 << 20;
+
+    private static final Logger logger = LoggerFactory.getLogger(TransactionCoordinator.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration COMPLETION = Duration.ofSeconds(2); // then the client retries
+    private static final Duration SWEEP = Duration.ofMinutes(1);
+    private static final int LOCKS = 4096;
+    private static final String SWEEPING = ""; // is no transactional id
+
+    private final Host host;
+    private final TransactionStore store;
+    private final Deliveries deliveries;
+    private final Striped<Lock> locks = Striped.lazyWeakLock(LOCKS);
+    private final Set<String> busy = ConcurrentHashMap.newKeySet(); // ids that a tick has taken up
+    private Map<Marker, Deadline> timeouts = Map.of(); // by tick
+    private Deadline sweep = Deadline.after(SWEEP); // by tick
+
+    /// What the coordinator needs from its replica and its node.
+    ///
+    /// @param raft rejects proposals on a full disk
+    /// @param engine the same group, without that check
+    /// @param maxBytes see [#MAX_BYTES]
+    record Host(
+            Consensus<?> raft,
+            Consensus<?> engine,
+            int logEpoch,
+            LongSupplier producerIds,
+            InstantSource clock,
+            long maxBytes) {}
+
+    /// Runs a proposal, or rejects it. It must not wait for the result.
+    interface Guard extends Function<Supplier<CompletableFuture<?>>, CompletableFuture<?>> {}
+
+    TransactionCoordinator(Host host, TransactionStore store, Deliveries deliveries) {
+        this.host = host;
+        this.store = store;
+        this.deliveries = deliveries;
+    }
+
+    private Transaction rules(TransactionState state) {
+        return new Transaction(
+                deliveries.settled(state),
+                host.clock().millis(),
+                host.logEpoch(),
+                host.producerIds());
+    }
+
+    /// Applies `rule` to `id`, and returns the state once a majority has it. An
+    /// [OutcomeUnknownException] means that the change may still take effect.
+    TransactionState change(
+            String id, Function<Transaction, TransactionState> rule, Deadline deadline) {
+        return change(id, rule, Supplier::get, deadline);
+    }
+
+    TransactionState change(
+            String id, Function<Transaction, TransactionState> rule, Guard guard, Deadline asked) {
+        Deadline deadline = asked.atMost(PATIENCE);
+        Lock lock = locks.get(id);
+        try {
+            if (!lock.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
+                throw new LogUnavailableException(
+                        "an earlier request of the producer has not ended");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new LogUnavailableException("interrupted while waiting for a transactional id");
+        }
+        try {
+            return changeLocked(id, rule, guard, deadline);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private TransactionState changeLocked(
+            String id,
+            Function<Transaction, TransactionState> rule,
+            Guard guard,
+            Deadline deadline) {
+        for (boolean isConfirmed = false; !deadline.hasPassed(); ) {
+            long term = ledTerm();
+            Transaction before = rules(store.find(id));
+            try {
+                TransactionState after = rule.apply(before);
+                if (!after.equals(before.state())) {
+                    Optional<TransactionState> stored =
+                            store(term, before.state(), after, guard, deadline);
+                    if (stored.isPresent()) {
+                        return stored.get();
+                    }
+                    continue;
+                } else if (isConfirmed) {
+                    return after;
+                }
+            } catch (RejectedException rejection) {
+                if (RejectedException.reasonOf(rejection)
+                        .equals(Optional.of(Transaction.CONCURRENT))) {
+                    awaitCompletion(before.state(), rejection, deadline);
+                    continue;
+                } else if (isConfirmed) {
+                    throw rejection;
+                }
+            }
+            deadline.await(host.raft().barrier());
+            isConfirmed = true;
+        }
+        throw new OutcomeUnknownException("the change of a transactional id was not confirmed");
+    }
+
+    private long ledTerm() {
+        Leadership now = host.raft().leadership();
+        if (!now.isSelf()) {
+            throw new LogUnavailableException("this node is not the transaction coordinator");
+        }
+        return now.term();
+    }
+
+    // Waiting here is quicker than the client's back-off.
+    private void awaitCompletion(
+            TransactionState prepared, RejectedException otherwise, Deadline deadline) {
+        try {
+            deadline.atMost(COMPLETION).await(deliveries.of(prepared));
+        } catch (CommitLogException _) {
+            throw otherwise;
+        }
+    }
+
+    // Empty if an earlier proposal, whose outcome was unknown, has come between.
+    private Optional<TransactionState> store(
+            long term,
+            TransactionState before,
+            TransactionState after,
+            Guard guard,
+            Deadline deadline) {
+        TransactionState next =
+                after.toBuilder()
+                        .setRevision(before.getRevision() + 1)
+                        .setMillis(host.clock().millis())
+                        .build();
+        boolean isNew = before.getPhase() == Phase.PHASE_UNSPECIFIED;
+        boolean grows = isNew || Transaction.isOngoing(next);
+        if (grows) {
+            requireRoom(next, isNew);
+        }
+        Bytes command = CommandKind.command(CommandKind.TRANSACTIONS, next.toByteArray());
+        var _ =
+                deadline.await(
+                        guard.apply(() ->
+                                (grows ? host.raft() : host.engine()).propose(term, command)));
+        TransactionState now = store.find(next.getId());
+        if (Transaction.isPrepared(now)) {
+            var _ = deliveries.of(now);
+        }
+        boolean isDeleted = next.getPhase() == Phase.PHASE_UNSPECIFIED && now.getRevision() == 0;
+        return now.equals(next) || isDeleted ? Optional.of(now) : Optional.empty();
+    }
+
+    private void requireRoom(TransactionState next, boolean isNew) {
+        if (next.getSerializedSize() > MAX_TRANSACTION_BYTES) {
+            throw new RejectedException(
+                    "POLICY_VIOLATION",
+                    "the partitions and offsets of a transaction are limited to %s bytes: commit more often"
+                            .formatted(MAX_TRANSACTION_BYTES));
+        }
+        if (store.bytes() > (isNew ? 1 : 2) * host.maxBytes()) {
+            throw new RejectedException(
+                    "POLICY_VIOLATION",
+                    "transactional ids take %s bytes, and each is kept for a week after its last use: reuse ids, or raise -Xmx"
+                            .formatted(store.bytes()));
+        }
+    }
+
+    /// The marker that begins the producer's transaction in the partitions of `request`.
+    Marker join(JoinRequest request, Deadline deadline) {
+        Function<Transaction, TransactionState> rule =
+                one ->
+                        one.join(
+                                request.getProducer(),
+                                request.getPartitionsMap(),
+                                request.getAdds());
+        // This needs no barrier: if the transaction has ended, the partitions get its marker.
+        TransactionState known = store.find(request.getId());
+        boolean hasJoined =
+                host.raft().leadership().isSelf()
+                        && Transaction.isOngoing(known)
+                        && known.getLogEpoch() == host.logEpoch()
+                        && known.getProducer().equals(request.getProducer())
+                        && known.getPartitionsMap()
+                                .keySet()
+                                .containsAll(request.getPartitionsMap().keySet());
+        return Transaction.marker(hasJoined ? known : change(request.getId(), rule, deadline));
+    }
+
+    /// What a partition must do with the transaction of `open`. An abort asks for that outcome.
+    Marker resolve(Marker open, Deadline deadline) {
+        TransactionState state =
+                change(
+                        open.getId(),
+                        one ->
+                                open.getKind() == Marker.Kind.KIND_ABORT
+                                                && one.state()
+                                                        .getWriter()
+                                                        .equals(open.getProducer())
+                                        ? one.abort(open.getNumber())
+                                        : one.state(),
+                        deadline);
+        return rules(state).resolve(open);
+    }
+
+    /// The states of all ids, with every change before this call.
+    List<TransactionState> all(Deadline deadline) {
+        deadline.atMost(PATIENCE).await(host.raft().barrier());
+        return store.all().stream().map(deliveries::settled).toList();
+    }
+
+    /// Begins what is due: deliveries, aborts after a timeout, and the expiry of idle ids.
+    void tick() {
+        Map<Marker, Deadline> running = new HashMap<>();
+        for (TransactionState state : store.unfinished()) {
+            if (Transaction.isOngoing(state)) {
+                // From here on the clock is monotonic, so setting it back delays no abort.
+                Marker begin = Transaction.marker(state);
+                Deadline timeout =
+                        timeouts.containsKey(begin)
+                                ? timeouts.get(begin)
+                                : Deadline.after(rules(state).timeLeft());
+                running.put(begin, timeout);
+                if (timeout.hasPassed()) {
+                    inBackground(state.getId(), () -> timeOut(state));
+                }
+            } else if (deliveries.of(state).state() == CompletableFuture.State.SUCCESS) {
+                inBackground(state.getId(), () -> complete(state));
+            }
+        }
+        timeouts = running;
+        deliveries.retain(store.unfinished());
+        if (sweep.hasPassed()) {
+            sweep = Deadline.after(SWEEP);
+            inBackground(SWEEPING, this::sweep);
+        }
+    }
+
+    private void inBackground(String id, Runnable work) {
+        if (busy.add(id)) {
+            Thread.ofVirtual()
+                    .name("log-transaction")
+                    .start(() -> {
+                        try {
+                            work.run();
+                        } catch (CommitLogException failure) { // a later tick retries
+                            logger.debug("a transactional id was not changed", failure);
+                        } finally {
+                            busy.remove(id);
+                        }
+                    });
+        }
+    }
+
+    private void timeOut(TransactionState overdue) {
+        TransactionState after =
+                change(overdue.getId(), one -> one.abort(overdue.getNumber()), Deadline.never());
+        if (after.getNumber() == overdue.getNumber() && after.getIsForced()) {
+            logger.info(
+                    "a transaction of '{}' is aborted after its timeout of {} ms",
+                    LogText.of(overdue.getId()),
+                    overdue.getTimeoutMillis());
+        }
+    }
+
+    // A busy producer's next transaction has replaced the state by now, which saves this commit.
+    private void complete(TransactionState delivered) {
+        Lock lock = locks.get(delivered.getId());
+        if (lock.tryLock()) {
+            try {
+                if (store.find(delivered.getId()).equals(delivered)) {
+                    var _ =
+                            store(
+                                    ledTerm(),
+                                    delivered,
+                                    Transaction.completed(delivered),
+                                    Supplier::get,
+                                    Deadline.after(PATIENCE));
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    /// Deletes the ids that have expired.
+    void sweep() {
+        for (TransactionState state : store.all()) {
+            if (rules(state).expire().getPhase() == Phase.PHASE_UNSPECIFIED) {
+                var _ = change(state.getId(), Transaction::expire, Deadline.never());
+            }
+        }
+    }
+}

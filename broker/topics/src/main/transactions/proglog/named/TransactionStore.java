@@ -1,0 +1,111 @@
+package proglog.named;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import proglog.CorruptLogException;
+import proglog.named.v1.Group;
+import proglog.named.v1.TransactionState;
+import proglog.named.v1.TransactionState.Phase;
+
+/// All transactional ids, as far as this replica of `kafka:groups` has applied their changes.
+/// Thread-safe; only one thread applies.
+final class TransactionStore {
+
+    private static final int BYTES_OF_AN_ID = 256; // its entry, and the headers of its objects
+
+    private final Consumer<Group> groups;
+    private final Map<String, TransactionState> all = new ConcurrentHashMap<>();
+    private final Map<String, TransactionState> unfinished = new ConcurrentHashMap<>();
+    private volatile long bytes; // written by the thread that applies
+
+    /// @param groups applies the offsets of a committed transaction to their group
+    TransactionStore(Consumer<Group> groups) {
+        this.groups = groups;
+    }
+
+    /// The state of `id`, which has no phase if the id is unknown.
+    TransactionState find(String id) {
+        TransactionState found = all.get(id);
+        return found != null ? found : TransactionState.newBuilder().setId(id).build();
+    }
+
+    Collection<TransactionState> all() {
+        return Collections.unmodifiableCollection(all.values());
+    }
+
+    /// The ids whose transaction is ongoing or prepared.
+    Collection<TransactionState> unfinished() {
+        return Collections.unmodifiableCollection(unfinished.values());
+    }
+
+    /// About how much memory all ids take.
+    long bytes() {
+        return bytes;
+    }
+
+    // The offsets move first: a reader that finds none pending then finds them in the group.
+    void apply(ByteBuffer command) {
+        TransactionState next = decode(command);
+        if (next.getRevision() != find(next.getId()).getRevision() + 1) {
+            return;
+        }
+        if (next.getPhase() == Phase.PHASE_PREPARE_COMMIT) {
+            next.getOffsetsMap().values().stream()
+                    .filter(group -> group.getCommitsCount() > 0)
+                    .forEach(groups);
+        }
+        put(next);
+    }
+
+    private static TransactionState decode(ByteBuffer command) {
+        try {
+            return TransactionState.parseFrom(command);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new CorruptLogException(
+                    "a change of a transactional id cannot be read", malformed);
+        }
+    }
+
+    private void put(TransactionState next) {
+        long total = bytes + bytes(next) - bytes(find(next.getId()));
+        bytes = total;
+        all.compute(
+                next.getId(), (_, _) -> next.getPhase() == Phase.PHASE_UNSPECIFIED ? null : next);
+        unfinished.compute(
+                next.getId(),
+                (_, _) ->
+                        Transaction.isOngoing(next) || Transaction.isPrepared(next) ? next : null);
+    }
+
+    private static long bytes(TransactionState state) {
+        return state.getPhase() == Phase.PHASE_UNSPECIFIED
+                ? 0
+                : BYTES_OF_AN_ID + 3L * state.getSerializedSize();
+    }
+
+    byte[] snapshot() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (TransactionState state : all.values()) {
+            state.writeDelimitedTo(out);
+        }
+        return out.toByteArray();
+    }
+
+    void restore(byte[] snapshot) throws IOException {
+        all.clear();
+        unfinished.clear();
+        bytes = 0;
+        for (InputStream in = new ByteArrayInputStream(snapshot); in.available() > 0; ) {
+            put(TransactionState.parseDelimitedFrom(in));
+        }
+    }
+}
