@@ -34,6 +34,7 @@ const RUN = [
   'docs/guarantees.md',
   'docs/topics.md',
   'docs/kafka.md',
+  'docs/transactions.md',
   'docs/compaction.md',
   'docs/migrating.md',
   'docs/clients.md',
