@@ -156,11 +156,16 @@ public final class Transactions {
                 .isPresent();
     }
 
-    /// Whether this node leads `partition`, and has a stored or proposed batch of `producer` there.
+    /// Whether `partition`, which this node must lead, has a stored or proposed batch of
+    /// `producer`.
     public boolean knows(LogState partition, ProducerEpoch producer) {
+        return led(partition).replicated().sequences().knows(producer.getId());
+    }
+
+    private Replica led(LogState partition) {
         return routes.leading(partition)
-                .filter(replica -> replica.replicated().sequences().knows(producer.getId()))
-                .isPresent();
+                .orElseThrow(
+                        () -> new LogUnavailableException("this node does not lead the partition"));
     }
 
     /// Asks the coordinator whether `producer` may write to `partitions`, and opens its transaction
@@ -190,11 +195,7 @@ public final class Transactions {
     /// Aborts the transaction that `producer` has open in `partition`, and so in all its
     /// partitions, unless it is committed.
     public void abort(LogState partition, ProducerEpoch producer, Deadline deadline) {
-        Replica replica =
-                routes.leading(partition)
-                        .orElseThrow(() ->
-                                new LogUnavailableException(
-                                        "this node does not lead the partition"));
+        Replica replica = led(partition);
         for (OpenTransaction open : replica.partition().transactions().open()) {
             ProducerEpoch writer = open.getBegin().getProducer();
             if (writer.getId() == producer.getId() && producer.getEpoch() < writer.getEpoch()) {
