@@ -35,24 +35,24 @@ final class Enlistment {
     private final ProduceRequestData request;
     private final short version;
     private final Connection connection;
-    private final LongSupplier producerBytes;
+    private final LongSupplier transactionBytes;
     private Optional<Call> call = Optional.empty();
 
     private record Call(ProducerEpoch producer, CompletableFuture<?> done) {}
 
-    /// @param producerBytes the memory in which the node remembers producers and their transactions
+    /// @param transactionBytes the memory in which the node remembers transactions
     Enlistment(
             Topics topics,
             ProduceRequestData request,
             short version,
             Connection connection,
-            LongSupplier producerBytes) {
+            LongSupplier transactionBytes) {
         this.topics = topics;
         this.transactions = topics.transactions();
         this.request = request;
         this.version = version;
         this.connection = connection;
-        this.producerBytes = producerBytes;
+        this.transactionBytes = transactionBytes;
     }
 
     /// Returns once the transactional `batch` may be appended to `partition`.
@@ -82,10 +82,10 @@ final class Enlistment {
     }
 
     private CompletableFuture<?> begin(ProducerEpoch producer) {
-        if (producerBytes.getAsLong() > 2 * Limits.PRODUCERS_BYTES) {
+        if (transactionBytes.getAsLong() > Limits.PRODUCERS_BYTES) {
             throw Errors.POLICY_VIOLATION.exception(
-                    "producers and aborted transactions take %s bytes, a quarter of the heap: raise -Xmx, or trim or compact the topics with many aborts"
-                            .formatted(2 * Limits.PRODUCERS_BYTES));
+                    "the partitions remember %s bytes of transactions, an eighth of the heap: raise -Xmx, or trim or compact the topics with many aborts"
+                            .formatted(Limits.PRODUCERS_BYTES));
         }
         List<LogState> partitions = new ArrayList<>();
         for (ProduceRequestData.TopicProduceData topic : request.topicData()) {

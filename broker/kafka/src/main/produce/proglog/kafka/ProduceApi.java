@@ -44,7 +44,7 @@ final class ProduceApi {
     private final MemoryPool requests;
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
     private final MemoryPool responses;
-    private final Supplier<Long> producerBytes;
+    private final Supplier<Long> transactionBytes;
     private final Crowding crowding = new Crowding();
     private final Map<Partition, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -53,8 +53,9 @@ final class ProduceApi {
         this.topics = topics;
         this.requests = requests;
         this.responses = responses;
-        this.producerBytes =
-                Suppliers.memoizeWithExpiration(topics::producerBytes, Duration.ofSeconds(1));
+        this.transactionBytes =
+                Suppliers.memoizeWithExpiration(
+                        topics.transactions()::bytes, Duration.ofSeconds(1));
     }
 
     /// Serves a producer without a transactional id.
@@ -81,7 +82,7 @@ final class ProduceApi {
         ProduceResponseData response = new ProduceResponseData();
         FaultyRecords faulty = new FaultyRecords();
         Enlistment enlistment =
-                new Enlistment(topics, asked, request.version(), connection, producerBytes::get);
+                new Enlistment(topics, asked, request.version(), connection, transactionBytes::get);
         for (TopicProduceData topic : asked.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);

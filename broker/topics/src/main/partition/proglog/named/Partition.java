@@ -365,9 +365,9 @@ public final class Partition implements CommitLog {
         return state.history();
     }
 
-    /// The memory in which the replica remembers producers and transactions at the time `millis`.
+    /// The memory in which the replica remembers producers at the time `millis`.
     long producerBytes(long millis) {
-        return state.sequences().bytes(millis) + state.transactions().bytes();
+        return state.sequences().bytes(millis);
     }
 
     /// Whether this replica leads its Raft group.

@@ -46,6 +46,14 @@ public final class Transactions {
         routes.node().registry().use(ClusterFormat.TRANSACTIONS, "transactions", deadline);
     }
 
+    /// The memory in which the replicas on this node remember transactions and aborted records.
+    public long bytes() {
+        long now = System.currentTimeMillis();
+        return routes.reconciler().replicas().stream()
+                .mapToLong(replica -> replica.partition().transactions().bytes(now))
+                .sum();
+    }
+
     /// Gives `id` a producer, after it has aborted the transaction of the one before.
     ///
     /// @param present the producer, if it asks for a new epoch

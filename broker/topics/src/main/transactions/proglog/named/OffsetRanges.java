@@ -53,7 +53,7 @@ final class OffsetRanges {
     /// At most `most` ranges, from the first one that ends after `offset`.
     List<OffsetRange> from(long offset, int most) {
         List<OffsetRange> found = new ArrayList<>();
-        for (int index = rank(offset) / 2; index < size() && found.size() < most; index++) {
+        for (int index = countBelow(offset); index < size() && found.size() < most; index++) {
             found.add(get(index));
         }
         return found;
@@ -75,9 +75,14 @@ final class OffsetRanges {
         length = after;
     }
 
+    /// The number of ranges that end at `offset` or before.
+    int countBelow(long offset) {
+        return rank(offset) / 2;
+    }
+
     /// Removes the ranges that end at `offset` or before.
     void removeBelow(long offset) {
-        int removed = rank(offset) / 2 * 2;
+        int removed = 2 * countBelow(offset);
         if (removed > 0) {
             bounds = Arrays.copyOfRange(bounds, removed, length);
             length = bounds.length;

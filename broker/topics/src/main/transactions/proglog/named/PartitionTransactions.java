@@ -158,10 +158,18 @@ public final class PartitionTransactions {
         return ranges;
     }
 
-    /// About how much memory all this takes.
-    synchronized long bytes() {
-        return (long) BYTES_OF_A_RANGE * ranges()
-                + (long) BYTES_OF_A_PRODUCER * (open.size() + ended.size());
+    /// About how much memory all this takes at `millis`, without what the next marker frees.
+    long bytes(long millis) {
+        return bytes(millis, compactedEnd.getAsLong());
+    }
+
+    private synchronized long bytes(long millis, long compacted) {
+        boolean haveExpired =
+                ended.isEmpty()
+                        || millis - ended.lastEntry().getValue().getMillis()
+                                > REMEMBERED.toMillis();
+        return (long) BYTES_OF_A_RANGE * (ranges() - aborted.countBelow(compacted))
+                + (long) BYTES_OF_A_PRODUCER * (open.size() + (haveExpired ? 0 : ended.size()));
     }
 
     /// Applies a marker. It also drops the ranges that compaction has removed. That must happen on

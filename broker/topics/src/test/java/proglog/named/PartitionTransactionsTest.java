@@ -203,10 +203,11 @@ final class PartitionTransactionsTest {
     @Test
     void endedNumbersExpire() {
         mark(KIND_COMMIT, A, 1);
-        long one = partition.bytes();
+        long one = partition.bytes(millis);
         millis += Duration.ofHours(2).toMillis();
+        assertThat(partition.bytes(millis)).isZero();
         mark(KIND_COMMIT, B, 1);
 
-        assertThat(partition.bytes()).isEqualTo(one).isPositive();
+        assertThat(partition.bytes(millis)).isEqualTo(one).isPositive();
     }
 }
