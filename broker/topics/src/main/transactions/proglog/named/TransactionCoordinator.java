@@ -243,6 +243,10 @@ final class TransactionCoordinator {
 
     /// What a partition must do with the transaction of `open`. An abort asks for that outcome.
     Marker resolve(Marker open, Deadline deadline) {
+        TransactionState known = store.find(open.getId());
+        if (Transaction.isOngoing(known) && open.equals(Transaction.marker(known))) {
+            return open; // without a barrier: if this is stale, the partition asks again
+        }
         TransactionState state =
                 change(
                         open.getId(),
