@@ -17,6 +17,7 @@ import proglog.Bytes;
 /// | 8 | the default log | a change of the catalogue's registry | the registry |
 /// | 9 | a partition | a transaction's marker | the [PartitionTransactions] |
 /// | 10 | `kafka:groups` | a change of a transactional id | all transactional ids |
+/// | 11 | `kafka:groups` | a change of members in the protocol of KIP-848 | the [Rosters] |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;
@@ -26,6 +27,7 @@ final class CommandKind {
     static final byte REGISTRY = 8;
     static final byte MARKER = 9;
     static final byte TRANSACTIONS = 10;
+    static final byte ROSTERS = 11;
 
     private CommandKind() {}
 

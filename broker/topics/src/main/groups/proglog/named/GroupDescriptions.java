@@ -18,6 +18,7 @@ import proglog.named.v1.Group;
 import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Member;
+import proglog.named.v1.RosterMember;
 
 /// Describes consumer groups, with their assignments and committed offsets in some partitions.
 /// Immutable.
@@ -37,7 +38,8 @@ final class GroupDescriptions {
         Group group = live.getGroup();
         Generation generation = group.getGeneration();
         boolean isStable = live.getState().equals(GroupStore.STABLE);
-        boolean hasPartitions = isStable && generation.getProtocolType().equals("consumer");
+        boolean hasPartitions =
+                isStable && generation.getProtocolType().equals(GroupStore.CONSUMER);
         GroupInfo.Builder info =
                 GroupInfo.newBuilder()
                         .setName(group.getName())
@@ -51,6 +53,14 @@ final class GroupDescriptions {
                     .setInstanceId(member.getInstanceId())
                     .setHost(member.getHost().replaceFirst("^/", ""))
                     .addAllAssigned(hasPartitions ? assigned(member) : List.of());
+        }
+        for (RosterMember member : live.getRoster().getMembersList()) {
+            info.addMembersBuilder()
+                    .setId(member.getId())
+                    .setClientId(member.getClientId())
+                    .setInstanceId(member.getInstanceId())
+                    .setHost(member.getHost().replaceFirst("^/", ""))
+                    .addAllAssigned(owned(member));
         }
         group.getCommitsMap().keySet().stream()
                 .flatMap(id -> Stream.ofNullable(byId.get(id)))
@@ -66,6 +76,17 @@ final class GroupDescriptions {
                 .setPartition(partition(partition.getName()))
                 .setOffset(History.of(partition).current(commit).getOffset())
                 .build();
+    }
+
+    private List<GroupInfo.Partition> owned(RosterMember member) {
+        return Stream.concat(member.getAssignedList().stream(), member.getRevokingList().stream())
+                .flatMap(one ->
+                        Stream.ofNullable(byId.get(one.getTopicIdHigh()))
+                                .map(first -> PartitionNames.of(first.getName(), one.getIndex())))
+                .filter(names::contains)
+                .sorted(PartitionNames.ORDER)
+                .map(GroupDescriptions::partition)
+                .toList();
     }
 
     // Every version of a consumer's assignment begins like this:

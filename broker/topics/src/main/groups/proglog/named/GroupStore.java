@@ -23,6 +23,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
 import proglog.named.v1.Commit;
+import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
 import proglog.named.v1.GroupDeletion;
 import proglog.named.v1.GroupPage;
@@ -30,6 +31,7 @@ import proglog.named.v1.GroupQuery;
 import proglog.named.v1.GroupReset;
 import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
+import proglog.named.v1.Roster;
 
 /// The consumer groups of the cluster with their members and commits, on a node that has a replica
 /// of them. Thread-safe.
@@ -43,6 +45,7 @@ public final class GroupStore {
     static final String PREFIX = "group:";
 
     static final String STABLE = "Stable";
+    static final String CONSUMER = "consumer";
     private static final int PAGE_BYTES = 256 << 10;
 
     private final Consensus<?> raft;
@@ -66,14 +69,24 @@ public final class GroupStore {
         return Collections.unmodifiableMap(Maps.transformValues(state.groups, State::decode));
     }
 
+    /// The members of the group `name`, if it uses the consumer protocol of KIP-848.
+    public Optional<Roster> roster(String name) {
+        return state.rosters.find(name);
+    }
+
     /// About how much memory all groups take.
     public long bytes() {
-        return state.bytes;
+        return state.bytes + state.rosters.bytes();
     }
 
     /// Replicates `change` as [Consensus#propose] does.
     public CompletableFuture<?> change(long term, Group change) {
         return raft.propose(term, CommandKind.command(CommandKind.GROUPS, change.toByteArray()));
+    }
+
+    /// The same for a change of members. [Topics#useEpochGroups] must have succeeded.
+    public CompletableFuture<?> change(long term, Roster change) {
+        return raft.propose(term, CommandKind.command(CommandKind.ROSTERS, change.toByteArray()));
     }
 
     /// Lets descriptions of groups show what only the coordinator knows.
@@ -127,10 +140,14 @@ public final class GroupStore {
                     .setGroup(group.setGeneration(now.getGroup().getGeneration()))
                     .build();
         }
-        return LiveGroup.newBuilder()
-                .setGroup(group)
-                .setState(group.getGeneration().getMembersCount() > 0 ? STABLE : "Empty")
-                .build();
+        LiveGroup.Builder stored = LiveGroup.newBuilder().setGroup(group);
+        roster(name).ifPresent(stored::setRoster);
+        return stored.setState(hasMembers(stored.getGroup()) ? STABLE : "Empty").build();
+    }
+
+    private boolean hasMembers(Group group) {
+        return group.getGeneration().getMembersCount() > 0
+                || roster(group.getName()).filter(one -> one.getMembersCount() > 0).isPresent();
     }
 
     /// The positions of the groups in `partition`.
@@ -160,7 +177,7 @@ public final class GroupStore {
             throw Rejection.failedPrecondition(
                     "there is no consumer group '%s'".formatted(reset.getGroup()));
         }
-        if (group.getGeneration().getMembersCount() > 0) {
+        if (hasMembers(group)) {
             throw Rejection.failedPrecondition(
                     "the consumer group '%s' has members: stop them, and try again when their sessions have ended"
                             .formatted(group.getName()));
@@ -187,6 +204,7 @@ public final class GroupStore {
 
         private final Map<String, byte[]> groups = new ConcurrentHashMap<>();
         private final Map<Long, Set<String>> committers = new ConcurrentHashMap<>(); // by partition
+        private final Rosters rosters = new Rosters();
         private volatile long bytes; // written by the thread that applies
 
         private static Group decode(byte[] group) {
@@ -203,6 +221,31 @@ public final class GroupStore {
 
         void apply(ByteBuffer command) {
             Group change = decode(command);
+            if (change.getIsDeleted() || change.hasGeneration()) {
+                rosters.remove(change.getName());
+            }
+            store(change);
+        }
+
+        /// Applies a change of members. The group's generation gets its time, for the expiry.
+        void applyRoster(ByteBuffer command) {
+            Roster change;
+            try {
+                change = Roster.parseFrom(command);
+            } catch (InvalidProtocolBufferException malformed) {
+                throw new CorruptLogException("a change of a group cannot be read", malformed);
+            }
+            rosters.apply(change);
+            var dated =
+                    Generation.newBuilder().setProtocolType(CONSUMER).setMillis(change.getMillis());
+            store(Group.newBuilder().setName(change.getName()).setGeneration(dated).build());
+        }
+
+        Rosters rosters() {
+            return rosters;
+        }
+
+        private void store(Group change) {
             Optional<Group> before =
                     Optional.ofNullable(groups.get(change.getName())).map(State::decode);
             Optional<Group> after =

@@ -161,7 +161,12 @@ public final class Topics {
 
     /// The partitions of all topics, as far as this node knows.
     public SortedMap<String, List<LogState>> all() {
-        Map<String, LogState> partitions = node.catalogue().state().getLogsMap();
+        return all(catalogue());
+    }
+
+    /// The partitions of all topics in `catalogue`.
+    public static SortedMap<String, List<LogState>> all(CatalogueState catalogue) {
+        Map<String, LogState> partitions = catalogue.getLogsMap();
         SortedMap<String, List<LogState>> all = new TreeMap<>();
         partitions.keySet().stream()
                 .filter(Topics::isName)
@@ -285,6 +290,13 @@ public final class Topics {
     /// Whether the cluster has a partition of consumer groups.
     public boolean hasGroups() {
         return node.catalogue().find(PartitionNames.GROUPS).isPresent();
+    }
+
+    /// Records that the cluster stores groups of the consumer protocol of KIP-848. The first call
+    /// is rejected until all nodes are upgraded.
+    public void useEpochGroups(Deadline deadline) {
+        node.registry()
+                .use(ClusterFormat.EPOCH_GROUPS, "groups with group.protocol=consumer", deadline);
     }
 
     /// The consumer groups, if this node is the group coordinator.

@@ -78,6 +78,7 @@ final class ReplicaState implements LogExtension {
     public boolean owns(byte kind) {
         return kind == CommandKind.PARTITION
                 || kind == CommandKind.GROUPS
+                || kind == CommandKind.ROSTERS
                 || kind == CommandKind.TRIM
                 || kind == CommandKind.MARKER
                 || kind == CommandKind.TRANSACTIONS;
@@ -180,6 +181,7 @@ final class ReplicaState implements LogExtension {
                 transactions.apply(content);
                 wake();
             }
+            case CommandKind.ROSTERS -> groups.applyRoster(content);
             default -> groups.apply(content);
         }
     }
@@ -226,6 +228,8 @@ final class ReplicaState implements LogExtension {
                         partition.toByteArray(),
                         CommandKind.GROUPS,
                         groups.snapshot(),
+                        CommandKind.ROSTERS,
+                        groups.rosters().snapshot(),
                         CommandKind.MARKER,
                         transactions.snapshot(),
                         CommandKind.TRANSACTIONS,
@@ -237,6 +241,7 @@ final class ReplicaState implements LogExtension {
     @Override
     public void restore(Map<Byte, byte[]> sections) throws IOException {
         groups.restore(sections.getOrDefault(CommandKind.GROUPS, new byte[0]));
+        groups.rosters().restore(sections.getOrDefault(CommandKind.ROSTERS, new byte[0]));
         transactions.restore(sections.getOrDefault(CommandKind.MARKER, new byte[0]));
         transactionalIds.restore(sections.getOrDefault(CommandKind.TRANSACTIONS, new byte[0]));
         DataInputStream in =

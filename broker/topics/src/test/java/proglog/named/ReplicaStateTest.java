@@ -20,6 +20,8 @@ import proglog.consensus.BatchView;
 import proglog.named.Partition.Refusal;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
+import proglog.named.v1.Roster;
+import proglog.named.v1.RosterMember;
 
 /// One replica that commits its proposals when it is told to.
 final class ReplicaStateTest {
@@ -83,6 +85,29 @@ final class ReplicaStateTest {
         assertThat(retry).isCompletedWithValue(new OffsetRange(0, 2));
         assertThat(proposed).hasSize(1);
         assertThat(state.hasKafkaBatches()).isFalse();
+    }
+
+    @Test
+    void aSnapshotKeepsTheMembersThatSeveralChangesHaveLeft() throws IOException {
+        assertThat(state.snapshot().get(CommandKind.ROSTERS)).as("for earlier versions").isEmpty();
+        var roster = Roster.newBuilder().setName("billing");
+        var ann = RosterMember.newBuilder().setId("ann");
+        var bob = RosterMember.newBuilder().setId("bob");
+        for (var change :
+                List.of(
+                        roster.clone().setEpoch(2).addMembers(ann).addMembers(bob),
+                        roster.clone().setEpoch(3).addRemoved("bob"))) {
+            state.apply(9, CommandKind.command(CommandKind.ROSTERS, change.build().toByteArray()));
+        }
+        Map<Byte, byte[]> snapshot = state.snapshot();
+        long bytes = state.groups().rosters().bytes();
+
+        state = new ReplicaState(PARTITION, new DiskAdmission());
+        state.restore(snapshot);
+
+        assertThat(state.groups().rosters().find("billing"))
+                .contains(roster.setEpoch(3).addMembers(ann).build());
+        assertThat(state.groups().rosters().bytes()).isPositive().isEqualTo(bytes);
     }
 
     @Test
