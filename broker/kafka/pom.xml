@@ -17,7 +17,7 @@
 
   <properties>
     <tests.host>ch10-deploy</tests.host>
-    <pit.classes>*.AclsApi,*.Backlog,*.Brokers,*.ConsumerGroup,*.Coordinator,*.Coordinator$*,*.GreatestTimestamp,*.GroupExpiry,*.GroupRoom,*.GroupRoom$*,*.MemoryPool,*.MemoryPool$*,*.Operations,*.ProducedBatch,*.Seat,*.StaticMembers</pit.classes>
+    <pit.classes>*.AclsApi,*.Assignor,*.Backlog,*.Brokers,*.ConsumerGroup,*.Coordinator,*.Coordinator$*,*.EpochGroup,*.EpochMember,*.GreatestTimestamp,*.GroupExpiry,*.GroupRoom,*.GroupRoom$*,*.MemoryPool,*.MemoryPool$*,*.Operations,*.ProducedBatch,*.Seat,*.StaticMembers,*.Target,*.UniformAssignment,*.UniformAssignment$*</pit.classes>
     <pit.score>85</pit.score>
     <pit.excludedTests>*ConnectionTest,*FetchApiTest,*ProduceApiTest</pit.excludedTests>
   </properties>
@@ -140,6 +140,7 @@
                 <source>src/main/admin</source>
                 <source>src/main/transactions</source>
                 <source>src/main/groups</source>
+                <source>src/main/epochs</source>
                 <source>src/main/produce</source>
                 <source>src/main/fetch</source>
                 <source>src/main/login</source>

@@ -56,19 +56,27 @@ final class KafkaFaultsTest {
             try (Proglog root = agents.connect("root");
                     var producer = kafka.producer("root");
                     var consumer = kafka.staticMember("billing");
-                    var restarted = kafka.staticMember("billing")) {
+                    var restarted = kafka.staticMember("billing");
+                    var newer =
+                            kafka.consumer(
+                                    "root", "group.id", "newer", "group.protocol", "consumer")) {
                 root.logs().create("orders");
                 consumer.subscribe(List.of("orders"));
                 producer.send(new ProducerRecord<>("orders", "0")).get();
                 assertThat(TestKafka.take(consumer, 1)).hasSize(1);
                 consumer.commitSync();
                 ConsumerGroupMetadata before = consumer.groupMetadata();
+                newer.subscribe(List.of("orders"));
+                assertThat(TestKafka.take(newer, 1)).hasSize(1);
+                ConsumerGroupMetadata newerBefore = newer.groupMetadata();
 
                 String coordinator = TestLogs.awaitWhole(root, "kafka:groups", 3).getLeader();
                 List<String> sent = send(producer, 1, 500);
                 agents.stop(coordinator);
                 assertReadsAndCommits(consumer, sent);
                 assertThat(consumer.groupMetadata()).isEqualTo(before);
+                assertReadsAndCommits(newer, sent);
+                assertThat(newer.groupMetadata()).isEqualTo(newerBefore);
 
                 // The first coordinator is still down. If it took the groups back between JoinGroup
                 // and SyncGroup, the member would join once more, which is a rebalance.

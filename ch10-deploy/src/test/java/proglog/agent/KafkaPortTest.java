@@ -37,9 +37,11 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.RangeAssignor;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
@@ -69,6 +71,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -465,9 +468,14 @@ final class KafkaPortTest {
         fill(1, 1);
 
         try (var consumer =
-                kafka.consumer("root", "group.id", "newer", "group.protocol", "consumer")) {
+                new KafkaShareConsumer<>(
+                        kafka.settings("root", "group.id", "queue"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
             consumer.subscribe(List.of("orders"));
-            assertThatThrownBy(() -> TestKafka.take(consumer, 1))
+            assertThatThrownBy(() ->
+                            Background.until(
+                                    () -> !consumer.poll(Duration.ofMillis(100)).isEmpty()))
                     .hasStackTraceContaining("UnsupportedVersionException");
         }
         String login =
@@ -684,6 +692,54 @@ final class KafkaPortTest {
                 UnknownMemberIdException.class,
                 "");
         admin.deleteConsumerGroups(List.of("fixed")).all().get();
+    }
+
+    @Test
+    void membersOfTheConsumerProtocolShareTheTopicsThatMatchAndThatTheyMaySee() throws Exception {
+        fill(2, 2);
+        root.logs().create("orders-secret");
+        Object[] settings = {"group.id", "shop-new", "group.protocol", "consumer"};
+        try (var first = kafka.consumer("shop", settings);
+                var second = kafka.consumer("shop", settings)) {
+            first.subscribe(new SubscriptionPattern("ord.*"));
+            assertThat(TestKafka.take(first, 2)).hasSize(2);
+            assertThat(first.assignment()).map(TopicPartition::topic).containsOnly("orders");
+            first.commitSync();
+
+            second.subscribe(List.of("orders"));
+            Background.until(() -> {
+                assertThat(first.poll(Duration.ofMillis(20))).isEmpty();
+                assertThat(second.poll(Duration.ofMillis(20))).isEmpty();
+                return !second.assignment().isEmpty();
+            });
+
+            assertThat(first.assignment())
+                    .hasSize(1)
+                    .doesNotContainAnyElementsOf(second.assignment());
+            assertThat(admin.describeConsumerGroups(List.of("shop-new")).all().get().values())
+                    .map(group ->
+                            group.type() + " " + group.groupState() + " " + group.members().size())
+                    .containsExactly("Consumer Stable 2");
+            GroupInfo shown = root.logs().describeGroup("shop-new");
+            assertThat(shown.getProtocol()).isEqualTo("uniform");
+            assertThat(shown.getMembersList())
+                    .map(GroupInfo.Member::getAssignedCount)
+                    .containsExactly(1, 1);
+            assertThat(shown.getOffsetsList())
+                    .map(GroupInfo.Offset::getOffset)
+                    .containsExactly(1L, 1L);
+            assertThatThrownBy(() -> root.logs().deleteGroup("shop-new"))
+                    .hasMessageContaining("has members");
+            assertThatThrownBy(() -> root.logs().deleteGroupOffsets("shop-new", List.of("orders")))
+                    .hasMessageContaining("has members");
+        }
+
+        try (var classic = kafka.consumer("shop", "group.id", "shop-new")) {
+            root.log("orders").append(Message.of("later"));
+            classic.subscribe(List.of("orders"));
+            assertThat(TestKafka.take(classic, 1)).map(one -> one.value()).containsExactly("later");
+        }
+        root.logs().deleteGroup("shop-new");
     }
 
     @Test

@@ -41,11 +41,6 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     private static final String NOT_CREATED = "the topic '%s' is not created on first use: %s";
     private static final short NAME_MAY_LACK_FROM = 12;
 
-    /// The id of the topic with these partitions.
-    static Uuid id(List<LogState> partitions) {
-        return new Uuid(partitions.getFirst().getId(), partitions.getFirst().getCreatedMillis());
-    }
-
     // Every node takes changes of topics, so each names itself as the controller.
     MetadataResponseData describe(MetadataRequest request, Caller caller) {
         boolean isCurrent =
@@ -143,7 +138,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
             return Objects.requireNonNullElse(asked.name(), "");
         }
         return topics.all().entrySet().stream()
-                .filter(topic -> id(topic.getValue()).equals(asked.topicId()))
+                .filter(topic -> TopicIds.of(topic.getValue()).equals(asked.topicId()))
                 .map(Map.Entry::getKey)
                 .findAny()
                 .orElse("");
@@ -215,7 +210,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                         throw Errors.LEADER_NOT_AVAILABLE.exception();
                     }
                     List<LogState> partitions = KafkaErrors.partitions(topics, name);
-                    topic.setName(name).setTopicId(id(partitions));
+                    topic.setName(name).setTopicId(TopicIds.of(partitions));
                     partitions.forEach(partition ->
                             topic.partitions()
                                     .add(
@@ -245,6 +240,9 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     }
 
     FindCoordinatorResponseData findCoordinator(FindCoordinatorRequestData request, Caller caller) {
+        if (request.keyType() == FindCoordinatorRequest.CoordinatorType.SHARE.id()) {
+            return AbsentGroups.shareCoordinator();
+        }
         FindCoordinatorResponseData response =
                 new FindCoordinatorResponseData().setNodeId(-1).setPort(-1);
         ApiError error =

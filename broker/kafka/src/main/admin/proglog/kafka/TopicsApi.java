@@ -103,7 +103,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
         LogState first = add(topic.name(), 0, partitions, replicas, settings, onlyChecks, leaders);
         result.setNumPartitions(partitions)
                 .setReplicationFactor((short) Math.min(3, nodes))
-                .setTopicId(MetadataApi.id(List.of(first)))
+                .setTopicId(TopicIds.of(List.of(first)))
                 .setConfigs(
                         topics.settings(first).stream()
                                 .map(one -> TopicConfig.created(one, settings))
@@ -216,7 +216,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
                         repeats.requireOnce(topic);
                         List<LogState> partitions = toDelete(topic, caller);
                         result.setName(partitions.getFirst().getName())
-                                .setTopicId(MetadataApi.id(partitions));
+                                .setTopicId(TopicIds.of(partitions));
                         topics.delete(partitions.getFirst());
                     });
             response.responses()
@@ -237,7 +237,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
         topics.refresh(Deadline.never());
         List<LogState> partitions =
                 topics.all().values().stream()
-                        .filter(one -> MetadataApi.id(one).equals(asked.topicId()))
+                        .filter(one -> TopicIds.of(one).equals(asked.topicId()))
                         .findAny()
                         .orElseThrow(
                                 () -> Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id"));

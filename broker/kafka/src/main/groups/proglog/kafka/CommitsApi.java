@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -53,7 +54,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     private static final long BYTES_OF_A_COMMIT = 64; // without metadata
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
-    OffsetCommitResponseData commit(OffsetCommitRequestData asked, Caller caller) {
+    OffsetCommitResponseData commit(OffsetCommitRequestData asked, short version, Caller caller) {
         GroupsApi.requireForCommits(asked.groupId(), caller);
         asked.topics()
                 .forEach(topic ->
@@ -90,8 +91,8 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         }
         if (!known.isEmpty()) {
             ApiError error =
-                    KafkaErrors.ofGroup(
-                            () -> await(coordinator.with(led -> store(led, asked, change))));
+                    KafkaErrors.ofGroup(() ->
+                            await(coordinator.with(led -> store(led, asked, version, change))));
             if (error.isFailure()) {
                 known.forEach(result -> result.setErrorCode(error.error().code()));
             }
@@ -121,16 +122,19 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     }
 
     private static CompletableFuture<?> store(
-            Coordinator.Term led, OffsetCommitRequestData asked, Group.Builder change) {
+            Coordinator.Term led,
+            OffsetCommitRequestData asked,
+            short version,
+            Group.Builder change) {
         int generation = asked.generationIdOrMemberEpoch();
-        ConsumerGroup group =
-                generation < 0
-                        ? led.open(asked.groupId())
-                        : led.find(asked.groupId(), Errors.ILLEGAL_GENERATION);
-        if (group.state() != ConsumerGroup.State.EMPTY) {
-            var _ = StaticMembers.requireCurrent(group, asked.memberId(), asked.groupInstanceId());
-        }
-        group.requireMayCommit(asked.memberId(), generation, led.now());
+        LongToIntFunction logEpochs =
+                new CommitFence(
+                                led,
+                                asked.groupId(),
+                                asked.memberId(),
+                                asked.groupInstanceId(),
+                                generation)
+                        .requireMayCommit(version, change.getCommitsMap().keySet());
         if (change.getCommitsCount() == 0) {
             return CompletableFuture.completedFuture(null);
         }
@@ -140,7 +144,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 .forEach((partitionId, commit) -> {
                     int epoch =
                             generation >= 0
-                                    ? group.logEpoch(partitionId)
+                                    ? logEpochs.applyAsInt(partitionId)
                                     : epochWithoutMember(
                                             commit,
                                             stored.getCommitsOrDefault(partitionId, NONE),
@@ -212,6 +216,14 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     // The library converts to and from the last version that has one group.
     private OffsetFetchResponseGroup fetch(
             OffsetFetchRequestGroup group, boolean requiresStable, Caller caller) {
+        if (group.memberId() != null || group.memberEpoch() >= 0) {
+            Errors error = KafkaErrors.ofGroup(() -> requireMember(group, caller)).error();
+            if (error != Errors.NONE) {
+                return new OffsetFetchResponseGroup()
+                        .setGroupId(group.groupId())
+                        .setErrorCode(error.code());
+            }
+        }
         short version = HAS_GROUPS_FROM - 1;
         var alone =
                 new OffsetFetchRequestData()
@@ -220,6 +232,17 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         var asked = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
         return new OffsetFetchResponse(fetchOne(asked, version, caller), version)
                 .group(group.groupId());
+    }
+
+    private void requireMember(OffsetFetchRequestGroup asked, Caller caller) {
+        caller.requireToSeeGroup(asked.groupId());
+        String id = Objects.requireNonNullElse(asked.memberId(), "");
+        var _ =
+                coordinator.with(led -> {
+                    new CommitFence(led, asked.groupId(), id, null, asked.memberEpoch())
+                            .requireMayFetch();
+                    return asked;
+                });
     }
 
     // A consumer that is told of no commit starts over, so the groups and the topics must be

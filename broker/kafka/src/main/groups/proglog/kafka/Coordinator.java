@@ -4,33 +4,26 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
-import proglog.Deadline;
-import proglog.VisibleText;
 import proglog.consensus.Leadership;
 import proglog.grpc.Parts;
 import proglog.named.GroupStore;
-import proglog.named.History;
 import proglog.named.Topics;
-import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
 import proglog.named.v1.LiveGroup;
-import proglog.named.v1.LogState;
 
 /// Coordinates all consumer groups while this node leads the partition that stores them.
 /// Thread-safe.
@@ -40,20 +33,21 @@ import proglog.named.v1.LogState;
 /// which they were validated. Raft's applying thread must not take the lock, because a proposal may
 /// wait for that thread.
 ///
-/// Only active groups have a [ConsumerGroup]. An idle group costs its stored bytes but no CPU time,
-/// until [GroupExpiry] deletes it.
+/// Only active groups have a [ConsumerGroup] or an [EpochGroup], and a group changes from one to
+/// the other only while it is empty. An idle group costs its stored bytes but no CPU time, until
+/// [GroupExpiry] deletes it.
 final class Coordinator implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);
     private static final Duration TICK = Duration.ofMillis(100);
     private static final long START_NANOS = System.nanoTime();
     private static final Duration SWEEP = Duration.ofMinutes(1);
-    private static final int SWEPT_AT_ONCE = 100;
 
     private final GroupSource source;
     private final GroupRoom room = new GroupRoom();
     private final Parts threads = new Parts();
     private Optional<Term> term = Optional.empty(); // guarded by this
+    private Optional<EpochGroups> kept = Optional.empty(); // by resign; guarded by this
 
     /// Creates a coordinator without threads, whose caller runs [#tick] and [#sweep()].
     Coordinator(GroupSource source) {
@@ -80,13 +74,16 @@ final class Coordinator implements AutoCloseable {
         private final Map<String, CompletableFuture<?>> changing =
                 new HashMap<>(); // each group's latest change
         private final Map<String, CompletableFuture<?>> deleting = new HashMap<>();
-        private Optional<CatalogueState> catalogue = Optional.empty(); // the last one seen
-        private Map<Long, Integer> epochs = Map.of(); // of the partitions that were ever recovered
+        private final EpochGroups epochGroups;
+        private final KnownTopics known = new KnownTopics();
         private long now = millis();
 
-        private Term(GroupStore store, long number) {
+        private Term(GroupStore store, long number, Optional<EpochGroups> kept) {
             this.store = store;
             this.number = number;
+            epochGroups =
+                    kept.filter(one -> one.areOf(store, number))
+                            .orElseGet(() -> new EpochGroups(store, number, now));
             store.groups()
                     .forEach((name, group) -> {
                         if (group.getGeneration().getMembersCount() > 0) {
@@ -96,7 +93,7 @@ final class Coordinator implements AutoCloseable {
         }
 
         private ConsumerGroup load(Group stored) {
-            return new ConsumerGroup(stored.getGeneration(), () -> epochs, now);
+            return new ConsumerGroup(stored.getGeneration(), known::epochs, now);
         }
 
         long now() {
@@ -111,7 +108,11 @@ final class Coordinator implements AutoCloseable {
             return room;
         }
 
-        /// The groups that are in use. The [#store] has the others.
+        EpochGroups epochGroups() {
+            return epochGroups;
+        }
+
+        /// The classic groups that are in use. The [#store] has the others.
         Map<String, ConsumerGroup> inUse() {
             return Collections.unmodifiableMap(groups);
         }
@@ -129,34 +130,95 @@ final class Coordinator implements AutoCloseable {
             return (deletion == null || deletion.isDone()) && store.groups().containsKey(name);
         }
 
-        /// The group `name`, if there is one.
+        /// The group `name`, if there is one that uses the classic protocol.
         Optional<ConsumerGroup> find(String name) {
-            return groups.containsKey(name) || isStored(name)
+            return groups.containsKey(name) || (isStored(name) && findEpochGroup(name).isEmpty())
                     ? Optional.of(open(name))
                     : Optional.empty();
         }
 
-        /// Returns the group `name`, or throws `missing` if there is none.
+        /// Returns the classic group `name`, or throws `missing` if there is none.
         ConsumerGroup find(String name, Errors missing) {
             return find(name).orElseThrow(missing::exception);
         }
 
-        /// Returns the group `name`, and creates it if there is none.
+        /// Returns the classic group `name`, and creates it if there is none.
         ConsumerGroup open(String name) {
+            findEpochGroup(name)
+                    .ifPresent(other -> {
+                        if (!other.isUnused()) {
+                            throw other.members().isEmpty()
+                                    ? Errors.COORDINATOR_LOAD_IN_PROGRESS.exception()
+                                    : otherProtocol(Errors.INCONSISTENT_GROUP_PROTOCOL, "consumer");
+                        }
+                        epochGroups.forget(name);
+                    });
             return groups.computeIfAbsent(name, _ -> load(stored(name)));
+        }
+
+        /// The group `name`, if there is one that uses the consumer protocol of KIP-848.
+        Optional<EpochGroup> findEpochGroup(String name) {
+            return groups.containsKey(name)
+                    ? Optional.empty()
+                    : epochGroups.find(name, isStored(name), now);
+        }
+
+        /// Returns such a group, and creates it if there is none.
+        EpochGroup openEpochGroup(String name) {
+            return findEpochGroup(name)
+                    .orElseGet(() -> {
+                        if (hasMembers(name)) {
+                            throw otherProtocol(Errors.GROUP_ID_NOT_FOUND, "classic");
+                        }
+                        groups.remove(name);
+                        return epochGroups.create(name, now);
+                    });
+        }
+
+        private static ApiException otherProtocol(Errors error, String present) {
+            return error.exception(
+                    "the group has members with group.protocol=%s; stop them all before you change the protocol"
+                            .formatted(present));
+        }
+
+        /// Whether there is a group `name` with members, in either protocol.
+        boolean hasMembers(String name) {
+            return findEpochGroup(name).filter(group -> !group.members().isEmpty()).isPresent()
+                    || find(name)
+                            .filter(group -> group.state() != ConsumerGroup.State.EMPTY)
+                            .isPresent();
+        }
+
+        /// Throws what Kafka responds to a TxnOffsetCommit of this sender for the `partitions` with
+        /// these ids, unless it may commit. Returns the log epoch to store with each offset.
+        LongToIntFunction requireMayCommitInTransaction(
+                String group,
+                String memberId,
+                @Nullable String instanceId,
+                int generationOrEpoch,
+                Collection<Long> partitions) {
+            return new CommitFence(this, group, memberId, instanceId, generationOrEpoch)
+                    .requireMayCommitInTransaction(partitions);
         }
 
         /// Rejects the request unless the members of the group `name` may use `bytes` more.
         void requireRoom(String name, long bytes, boolean isOfAMember) {
             Group stored = stored(name);
-            long own = Optional.ofNullable(groups.get(name)).map(ConsumerGroup::bytes).orElse(0L);
+            long own =
+                    findEpochGroup(name)
+                            .map(EpochGroup::bytes)
+                            .or(() ->
+                                    Optional.ofNullable(groups.get(name)).map(ConsumerGroup::bytes))
+                            .orElse(0L);
             room.requireOwn(
                     name,
                     own + stored.getSerializedSize() + bytes,
                     isOfAMember,
                     Errors.GROUP_MAX_SIZE_REACHED);
             room.requireMembers(
-                    groups.values().stream().mapToLong(ConsumerGroup::bytes).sum() + bytes,
+                    groups.values().stream().mapToLong(ConsumerGroup::bytes).sum()
+                            + epochGroups.bytes()
+                            + bytes,
                     stored.getCommitsCount() > 0,
                     isOfAMember);
             if (!isOfAMember && !store.groups().containsKey(name)) {
@@ -165,70 +227,14 @@ final class Coordinator implements AutoCloseable {
             }
         }
 
-        /// Rejects the offsets of a transaction unless they come from a current member, or name
-        /// none. Returns the epoch to store for a partition's id.
-        LongToIntFunction requireMayCommitInTransaction(
-                String group,
-                String memberId,
-                @Nullable String instanceId,
-                int generationOrEpoch,
-                Collection<Long> partitions) {
-            if (generationOrEpoch < 0) {
-                return this::logEpoch;
-            }
-            ConsumerGroup found = find(group, Errors.ILLEGAL_GENERATION);
-            var _ = StaticMembers.requireCurrent(found, memberId, instanceId);
-            found.hear(memberId, generationOrEpoch, now);
-            return found::logEpoch;
-        }
-
         /// The current epoch of the partition `id`.
         int logEpoch(long id) {
-            return epochs.getOrDefault(id, 0);
+            return known.epochs().getOrDefault(id, 0);
         }
 
-        // Not every client detects truncation, so the members that were reading a partition when it
-        // was recovered must return to their committed offsets.
-        private void lookAt(CatalogueState latest) {
-            if (catalogue.equals(Optional.of(latest))) {
-                return;
-            }
-            catalogue = Optional.of(latest);
-            List<LogState> recovered =
-                    latest.getLogsMap().values().stream()
-                            .filter(partition -> History.of(partition).epoch() > 0)
-                            .toList();
-            Map<Long, Integer> before = epochs;
-            epochs =
-                    recovered.stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            LogState::getId,
-                                            partition -> History.of(partition).epoch()));
-            if (!epochs.equals(before)) {
-                groups.forEach((name, group) -> rewind(name, group, recovered));
-            }
-        }
-
-        private void rewind(String name, ConsumerGroup group, List<LogState> recovered) {
-            Optional<Set<String>> subscribed = CommitsApi.subscribed(group.subscriptions());
-            recovered.stream()
-                    .filter(partition ->
-                            group.logEpoch(partition.getId()) < logEpoch(partition.getId()))
-                    .map(LogState::getName)
-                    .filter(partition ->
-                            subscribed
-                                    .map(all -> all.contains(Topics.ofLog(partition)))
-                                    .orElse(true))
-                    .findAny()
-                    .ifPresent(partition -> {
-                        logger.warn(
-                                "partition '{}' was recovered, so the members of the group"
-                                        + " '{}' return to their committed offsets",
-                                partition,
-                                VisibleText.line(name));
-                        group.rewind(now);
-                    });
+        /// The topics, as far as this node knows.
+        TopicView topics() {
+            return known.topics();
         }
 
         /// Stores `change` after all earlier ones.
@@ -238,6 +244,7 @@ final class Coordinator implements AutoCloseable {
             changing.put(change.getName(), done);
             if (change.getIsDeleted()) {
                 groups.remove(change.getName());
+                epochGroups.forget(change.getName());
                 deleting.put(change.getName(), done);
             }
             return done;
@@ -246,6 +253,7 @@ final class Coordinator implements AutoCloseable {
         private void tick() {
             changing.values().removeIf(CompletableFuture::isDone);
             deleting.values().removeIf(CompletableFuture::isDone);
+            epochGroups.tick(now);
             groups.forEach((name, group) -> {
                 group.tick(now);
                 var _ = save(name, group);
@@ -255,15 +263,19 @@ final class Coordinator implements AutoCloseable {
                             one.getValue().isUnused() && !changing.containsKey(one.getKey()));
         }
 
-        // A group that has changed since it was `seen` waits for the next sweep.
-        private Stream<CompletableFuture<?>> expire(Group seen, Group.Builder change) {
+        /// Stores `change`, but a group that has changed since it was `seen` waits for the next
+        /// sweep.
+        Stream<CompletableFuture<?>> expire(Group seen, Group.Builder change) {
             String name = seen.getName();
             if (change.getForgottenCount() > 0 && isStored(name)) {
                 return Stream.of(change(change.clearGeneration().clearCommits()));
             }
             boolean isIdle =
                     !changing.containsKey(name)
-                            && find(name).filter(ConsumerGroup::isUnused).isPresent()
+                            && findEpochGroup(name)
+                                    .map(EpochGroup::isUnused)
+                                    .or(() -> find(name).map(ConsumerGroup::isUnused))
+                                    .orElse(false)
                             && stored(name).equals(seen);
             return isIdle ? Stream.of(change(change)) : Stream.empty();
         }
@@ -308,35 +320,29 @@ final class Coordinator implements AutoCloseable {
             resign();
         }
         if (term.isEmpty() && led.isPresent()) {
-            term = Optional.of(new Term(store.orElseThrow(), led.get()));
+            term = Optional.of(new Term(store.orElseThrow(), led.get(), kept));
             store.orElseThrow().coordinatedBy(this::live);
             store.orElseThrow().deletesBy(new GroupDeletions(this)::serve);
             logger.info("this node coordinates the consumer groups");
         }
+        kept = Optional.empty();
         term.ifPresent(one -> {
             one.now = millis();
-            one.lookAt(source.catalogue().get());
+            one.known.lookAt(source.catalogue().get(), one.groups, one.now);
         });
         return term;
     }
 
-    /// Discards all state that is not stored, for example after a change with an unknown outcome.
+    /// Discards the state that is not stored, for example after a change with an unknown outcome.
+    /// [EpochGroups] last as long as the Raft term, because their changes may still be stored.
     synchronized void resign() {
+        kept = term.map(Term::epochGroups).or(() -> kept);
         term.ifPresent(ended -> ended.groups.values().forEach(ConsumerGroup::resign));
         term = Optional.empty();
     }
 
     private synchronized Map<String, LiveGroup> live() {
-        Map<String, LiveGroup> live = new HashMap<>();
-        for (var entry : current().map(Term::inUse).orElse(Map.of()).entrySet()) {
-            ConsumerGroup group = entry.getValue();
-            if (!group.isUnused()) {
-                var members = Group.newBuilder().setGeneration(group.generation());
-                var shown = LiveGroup.newBuilder().setState(group.state().shown).setGroup(members);
-                live.put(entry.getKey(), shown.build());
-            }
-        }
-        return live;
+        return current().map(GroupSummaries::live).orElse(Map.of());
     }
 
     synchronized void tick() {
@@ -344,48 +350,7 @@ final class Coordinator implements AutoCloseable {
     }
 
     void sweep() {
-        var _ =
-                KafkaErrors.ofGroup(() -> {
-                    Map<String, Group> stored = with(Term::store).groups();
-                    List<String> names = List.copyOf(stored.keySet());
-                    for (int from = 0; from < names.size(); from += SWEPT_AT_ONCE) {
-                        sweep(
-                                names
-                                        .subList(from, Math.min(names.size(), from + SWEPT_AT_ONCE))
-                                        .stream()
-                                        .flatMap(name -> Stream.ofNullable(stored.get(name)))
-                                        .toList());
-                    }
-                });
-    }
-
-    // The groups are read before the catalogue, so a partition that the catalogue lacks was
-    // deleted.
-    private void sweep(List<Group> seen) {
-        if (due(seen).isEmpty()) {
-            return;
-        }
-        source.refresh().run();
-        Map<Group, Group.Builder> due = due(seen);
-        CompletableFuture<?>[] changes =
-                with(led ->
-                        due.entrySet().stream()
-                                .flatMap(one -> led.expire(one.getKey(), one.getValue()))
-                                .toArray(CompletableFuture[]::new));
-        Deadline.after(Limits.PATIENCE).await(CompletableFuture.allOf(changes));
-    }
-
-    private Map<Group, Group.Builder> due(List<Group> seen) {
-        Set<Long> partitions =
-                source.catalogue().get().getLogsMap().values().stream()
-                        .map(LogState::getId)
-                        .collect(Collectors.toSet());
-        long millis = System.currentTimeMillis();
-        Map<Group, Group.Builder> due = new HashMap<>();
-        for (Group group : seen) {
-            GroupExpiry.due(group, partitions, millis).ifPresent(change -> due.put(group, change));
-        }
-        return due;
+        new GroupSweep(this, source).run();
     }
 
     @Override

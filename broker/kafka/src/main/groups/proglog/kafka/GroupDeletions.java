@@ -47,9 +47,16 @@ record GroupDeletions(Coordinator coordinator) {
     void deleteGroup(String name) {
         CompletableFuture<?> deleted =
                 coordinator.with(led -> {
-                    if (led.find(name, Errors.GROUP_ID_NOT_FOUND).state()
-                            != ConsumerGroup.State.EMPTY) {
+                    if (led.findEpochGroup(name).isEmpty() && led.find(name).isEmpty()) {
+                        throw Errors.GROUP_ID_NOT_FOUND.exception();
+                    }
+                    if (led.hasMembers(name)) {
                         throw hasMembers();
+                    }
+                    // If the deletion failed, the last member would stay in the stored
+                    // group.
+                    if (led.findEpochGroup(name).filter(group -> !group.isUnused()).isPresent()) {
+                        throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
                     }
                     return led.change(Group.newBuilder().setName(name).setIsDeleted(true));
                 });
@@ -78,7 +85,11 @@ record GroupDeletions(Coordinator coordinator) {
     /// The topics to which the members of the group `name` subscribe. Fails if they are not
     /// consumers.
     static Set<String> subscribed(Coordinator.Term led, String name) {
-        return CommitsApi.subscribed(led.find(name, Errors.GROUP_ID_NOT_FOUND).subscriptions())
+        return led.findEpochGroup(name)
+                .map(EpochGroup::subscribed)
+                .or(() ->
+                        CommitsApi.subscribed(
+                                led.find(name, Errors.GROUP_ID_NOT_FOUND).subscriptions()))
                 .orElseThrow(GroupDeletions::hasMembers);
     }
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.ApiException;
@@ -29,7 +28,6 @@ import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -53,7 +51,6 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     private static final Duration MAX_REBALANCE = Duration.ofDays(25); // more than a client can ask
     private static final int MAX_CLIENT_ID = 200;
     private static final short INVITES_FROM = 4; // the version in which a client can be given an id
-    private static final String CLASSIC = "classic";
 
     /// Fails unless `caller` may commit offsets for the group `name`. That name may be empty, which
     /// is the default of older consumers that join no group.
@@ -149,19 +146,27 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                     "set session.timeout.ms to %s to %s"
                             .formatted(MIN_SESSION.toMillis(), MAX_SESSION.toMillis()));
         }
-        String client = request.header().clientId();
-        String name = client.substring(0, Math.min(client.length(), MAX_CLIENT_ID));
         return Member.newBuilder()
                 .setId(asked.memberId())
                 .setInstanceId(Objects.requireNonNullElse(instance, ""))
-                .setClientId(name)
-                .setHost("/" + caller.address().getAddress().getHostAddress())
+                .setClientId(shortened(request.header().clientId()))
+                .setHost(host(caller))
                 .setSessionMillis(asked.sessionTimeoutMs())
                 .setRebalanceMillis(
                         asked.rebalanceTimeoutMs() > 0
                                 ? asked.rebalanceTimeoutMs()
                                 : asked.sessionTimeoutMs())
                 .build();
+    }
+
+    /// The part of a client id that is stored with a member.
+    static String shortened(String clientId) {
+        return clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID));
+    }
+
+    /// The address of a member, as Kafka shows it.
+    static String host(Caller caller) {
+        return "/" + caller.address().getAddress().getHostAddress();
     }
 
     SyncGroupResponseData sync(SyncGroupRequestData asked, Connection connection) {
@@ -217,8 +222,37 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     LeaveGroupResponseData leave(LeaveGroupRequest request, Caller caller) {
         String name = request.data().groupId();
         requireUsable(name, caller);
-        List<MemberResponse> results = coordinator.with(led -> leave(led, name, request.members()));
+        List<MemberResponse> results =
+                coordinator
+                        .with(led -> led.findEpochGroup(name))
+                        .map(group ->
+                                request.members().stream()
+                                        .map(one -> remove(name, group, one))
+                                        .toList())
+                        .orElseGet(
+                                () -> coordinator.with(led -> leave(led, name, request.members())));
         return new LeaveGroupResponse(results, Errors.NONE, 0, request.version()).data();
+    }
+
+    // Admin tools remove the members of both protocols with LeaveGroup.
+    private MemberResponse remove(String name, EpochGroup group, MemberIdentity member) {
+        return removed(
+                member,
+                () -> {
+                    String id =
+                            coordinator.with(_ -> {
+                                String instance = member.groupInstanceId();
+                                String named =
+                                        member.memberId().isEmpty()
+                                                ? group.ofInstance(instance)
+                                                        .map(EpochMember::id)
+                                                        .orElse("")
+                                                : member.memberId();
+                                group.remove(group.member(named, instance));
+                                return named;
+                            });
+                    EpochGroupsApi.awaitStored(coordinator, name, group, id);
+                });
     }
 
     static List<MemberResponse> leave(
@@ -233,8 +267,9 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     }
 
     private static MemberResponse remove(Coordinator.Term led, String name, MemberIdentity member) {
-        ApiError error =
-                KafkaErrors.ofGroup(() -> {
+        return removed(
+                member,
+                () -> {
                     ConsumerGroup group = led.find(name, Errors.UNKNOWN_MEMBER_ID);
                     String instance = member.groupInstanceId();
                     // An admin tool names a static member by its instance id alone.
@@ -244,6 +279,10 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                                     : member.memberId();
                     StaticMembers.requireCurrent(group, id, instance).leave(id, led.now());
                 });
+    }
+
+    private static MemberResponse removed(MemberIdentity member, Runnable removal) {
+        ApiError error = KafkaErrors.ofGroup(removal);
         return new MemberResponse()
                 .setMemberId(member.memberId())
                 .setGroupInstanceId(member.groupInstanceId())
@@ -264,37 +303,13 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
             }
             return new ListGroupsResponseData();
         }
-        Map<String, ListedGroup> all = new TreeMap<>();
-        coordinator
-                .with(Coordinator.Term::store)
-                .groups()
-                .forEach((name, group) ->
-                        all.put(name, listed(name, State.EMPTY, group.getGeneration())));
-        var _ =
-                coordinator.with(led -> {
-                    led.inUse()
-                            .forEach((name, group) -> {
-                                if (!group.isUnused() || all.containsKey(name)) {
-                                    all.put(name, listed(name, group.state(), group.generation()));
-                                }
-                            });
-                    return all;
-                });
         return new ListGroupsResponseData()
                 .setGroups(
-                        all.values().stream()
+                        GroupSummaries.listed(coordinator).stream()
                                 .filter(group -> caller.seesGroup(group.groupId()))
                                 .filter(group -> passes(asked.statesFilter(), group.groupState()))
-                                .filter(group -> passes(asked.typesFilter(), CLASSIC))
+                                .filter(group -> passes(asked.typesFilter(), group.groupType()))
                                 .toList());
-    }
-
-    private static ListedGroup listed(String name, State state, Generation generation) {
-        return new ListedGroup()
-                .setGroupId(name)
-                .setGroupType(CLASSIC)
-                .setGroupState(state.shown)
-                .setProtocolType(generation.getProtocolType());
     }
 
     private static boolean passes(List<String> filter, String value) {

@@ -10,6 +10,8 @@ import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -37,6 +39,8 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
@@ -70,6 +74,7 @@ final class Apis implements RequestHandler {
                     ApiKeys.DESCRIBE_TRANSACTIONS,
                     ApiKeys.LIST_GROUPS,
                     ApiKeys.DESCRIBE_GROUPS,
+                    ApiKeys.CONSUMER_GROUP_DESCRIBE,
                     ApiKeys.OFFSET_FETCH,
                     ApiKeys.DESCRIBE_CONFIGS);
 
@@ -81,6 +86,7 @@ final class Apis implements RequestHandler {
     private final FetchApi fetch;
     private final OffsetsApi offsets;
     private final GroupsApi groups;
+    private final EpochGroupsApi epochGroups;
     private final CommitsApi commits;
     private final TransactionsApi transactions;
     private final TransactionOffsetsApi transactionOffsets;
@@ -104,6 +110,7 @@ final class Apis implements RequestHandler {
         fetch = new FetchApi(all, responses);
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
+        epochGroups = new EpochGroupsApi(all, coordinator);
         commits = new CommitsApi(all, coordinator);
         transactions = new TransactionsApi(all);
         transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits);
@@ -259,10 +266,16 @@ final class Apis implements RequestHandler {
             case SyncGroupRequestData asked -> groups.sync(asked, connection);
             case HeartbeatRequestData asked -> groups.heartbeat(asked, caller);
             case LeaveGroupRequestData _ -> groups.leave((LeaveGroupRequest) body, caller);
+            case ConsumerGroupHeartbeatRequestData asked ->
+                    epochGroups.heartbeat(
+                            asked, request.version(), request.header().clientId(), caller);
+            case ConsumerGroupDescribeRequestData asked -> epochGroups.describe(asked, caller);
+            case ShareGroupHeartbeatRequestData _ -> AbsentGroups.shareHeartbeat();
+            case StreamsGroupHeartbeatRequestData _ -> AbsentGroups.streamsHeartbeat();
             case ListGroupsRequestData asked -> groups.list(asked, caller);
             case DescribeGroupsRequestData asked -> groups.describe(asked, caller);
             case DeleteGroupsRequestData asked -> groups.delete(asked, caller);
-            case OffsetCommitRequestData asked -> commits.commit(asked, caller);
+            case OffsetCommitRequestData asked -> commits.commit(asked, request.version(), caller);
             case OffsetFetchRequestData asked -> commits.fetch(asked, request.version(), caller);
             case OffsetDeleteRequestData asked -> commits.delete(asked, caller);
             case CreateTopicsRequestData asked -> topics.create(asked, caller);

@@ -8,8 +8,8 @@
 ///
 /// ```text
 ///   socket ─▶ FrameReader ─▶ Connection ─▶ Apis ─┬▶ ProduceApi, FetchApi, OffsetsApi ─▶ Partition
-///             event loop     a virtual thread    ├▶ MetadataApi, TopicsApi, ConfigsApi ─▶ catalogue
-///                                                └▶ GroupsApi, CommitsApi ─▶ Coordinator
+///             event loop     a virtual thread    ├▶ MetadataApi, TopicsApi, ConfigsApi ─▶
+///             catalogue └▶ GroupsApi, CommitsApi ─▶ Coordinator
 /// ```
 ///
 /// A [Connection] handles its requests in order, and pipelines appends. Memory is reserved in a
@@ -22,8 +22,8 @@
 /// so both kinds of client read all records.
 ///
 /// [ConsumerGroup] implements the classic group protocol without a thread, a clock or a disk, and
-/// [StaticMembers] adds restarts without a rebalance. The [Coordinator] runs all groups on the node
-/// that leads their partition, and [GroupRoom] limits their memory. [AdminApis] serves admin tools.
+/// [EpochGroup] that of KIP-848. The [Coordinator] runs all groups on the node that leads their
+/// partition, and [GroupRoom] limits their memory. [AdminApis] serves admin tools.
 ///
 /// After a recovery, [OffsetsApi] tells consumers where the partition was truncated, and the
 /// coordinator rebalances the groups that read it.
@@ -32,7 +32,7 @@
 ///
 /// ## What it leaves out
 ///
-/// The port has no transactions, newer group protocols, quotas or fetch sessions.
+/// The port has no transactions, share groups, quotas or fetch sessions.
 @NullMarked
 package proglog.kafka;
 

@@ -39,6 +39,8 @@ final class KafkaErrors {
                     Errors.REBALANCE_IN_PROGRESS,
                     Errors.UNKNOWN_MEMBER_ID,
                     Errors.ILLEGAL_GENERATION,
+                    Errors.FENCED_MEMBER_EPOCH,
+                    Errors.STALE_MEMBER_EPOCH,
                     Errors.OFFSET_OUT_OF_RANGE,
                     Errors.TOPIC_ALREADY_EXISTS,
                     Errors.GROUP_ID_NOT_FOUND,

@@ -68,5 +68,8 @@ final class Limits {
     static final int GROUP_NAME_CHARACTERS = 255;
     static final int COMMIT_METADATA_CHARACTERS = 4096;
 
+    /// Of a regular expression, with its counted repetitions written out.
+    static final int PATTERN_CHARACTERS = 20_000;
+
     private Limits() {}
 }

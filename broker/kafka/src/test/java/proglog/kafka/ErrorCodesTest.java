@@ -14,12 +14,15 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -38,6 +41,7 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -243,7 +247,7 @@ final class ErrorCodesTest {
                         .setGenerationIdOrMemberEpoch(generation)
                         .setTopics(List.of(topic));
         return Errors.forCode(
-                commits.commit(request, ANYONE)
+                commits.commit(request, (short) 8, ANYONE)
                         .topics()
                         .getFirst()
                         .partitions()
@@ -269,5 +273,41 @@ final class ErrorCodesTest {
         assertThat(commit("billing", 4, "x".repeat(5000))).isEqualTo(Errors.ILLEGAL_GENERATION);
         assertThat(commit("billing", -1, "x".repeat(5000)))
                 .isEqualTo(Errors.OFFSET_METADATA_TOO_LARGE);
+    }
+
+    private static ConsumerGroupHeartbeatResponseData heartbeat(
+            ConsumerGroupHeartbeatRequestData asked, int version) {
+        return new EpochGroupsApi(broker.topics(), coordinator)
+                .heartbeat(asked, (short) version, "test", ANYONE);
+    }
+
+    @Test
+    void givesAnIdToAMemberOfTheFirstVersionAndMatchesItsPatternWithLaterTopics() {
+        var join =
+                Heartbeats.join("").setGroupId("patterns").setSubscribedTopicRegex("orders|later");
+        assertThat(heartbeat(join, 1).errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
+        var joined = heartbeat(join, 0);
+        assertThat(Heartbeats.assigned(joined)).hasSize(1);
+
+        var _ = broker.create("later", Map.of());
+
+        var next = Heartbeats.plain(joined.memberId(), joined.memberEpoch()).setGroupId("patterns");
+        assertThat(Heartbeats.assigned(heartbeat(next, 0))).hasSize(2);
+    }
+
+    @Test
+    void tellsAMemberOfAGroupThatIsGoneToRejoin() {
+        assertThat(heartbeat(Heartbeats.plain("ann", 7).setGroupId("gone"), 1).errorCode())
+                .isEqualTo(Errors.UNKNOWN_MEMBER_ID.code());
+    }
+
+    @Test
+    void saysThatThereAreNoShareGroupsWhenAskedForTheirCoordinator() {
+        var request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.SHARE.id());
+
+        var response = new MetadataApi(broker.topics(), 0, "test").findCoordinator(request, ANYONE);
+
+        assertThat(response.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
+        assertThat(response.errorMessage()).contains("no share groups");
     }
 }

@@ -49,7 +49,11 @@ public final class ScriptedGroups {
     /// Applies all proposed changes.
     public void commit() {
         pending.forEach((result, command) -> {
-            state.apply(CommandKind.content(command));
+            if (command.byteAt(0) == CommandKind.ROSTERS) {
+                state.applyRoster(CommandKind.content(command));
+            } else {
+                state.apply(CommandKind.content(command));
+            }
             result.complete(true);
         });
         pending.clear();
@@ -58,6 +62,11 @@ public final class ScriptedGroups {
     /// Starts the next term, and loses the changes that are not committed.
     public void elect(boolean isSelf) {
         leadership = new Leadership(leadership.term() + 1, Optional.empty(), isSelf);
+        fail();
+    }
+
+    /// Rejects the changes that are not committed, as a full disk does.
+    public void fail() {
         pending.keySet()
                 .forEach(result -> result.completeExceptionally(LogUnavailableException.closed()));
         pending.clear();

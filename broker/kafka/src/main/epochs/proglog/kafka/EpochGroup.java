@@ -1,0 +1,374 @@
+package proglog.kafka;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import proglog.named.v1.Roster;
+import proglog.named.v1.RosterMember;
+
+/// One consumer group in the protocol of KIP-848. The class has no thread, clock or disk: its
+/// caller passes the time in milliseconds, calls [#tick], stores what [#takeUnstored] returns, and
+/// holds a response back until its member [#isStored]. A rejected request throws an `ApiException`.
+/// Not thread-safe.
+///
+/// A change of members, subscriptions or topics raises the group's epoch, and gives it a new
+/// [Target]. Each member then moves towards that target at its own heartbeats, while the others
+/// keep reading:
+///
+/// ```text
+///   gives up the partitions   ─▶   gets the    ─▶   gets each new partition
+///   that are not its target        new epoch        once it has no owner
+/// ```
+final class EpochGroup {
+
+    /// Kafka's default of `group.consumer.session.timeout.ms`.
+    static final int SESSION_MILLIS = 45_000;
+
+    /// A member learns of a change only at its next heartbeat.
+    static final int HEARTBEAT_MILLIS = 1000;
+
+    /// The interval for a member that waits for a partition.
+    static final int WAITING_MILLIS = 250;
+
+    private final String name;
+    private final Map<String, EpochMember> members = new LinkedHashMap<>();
+    private final Set<PartitionKey> owned = new HashSet<>(); // by any member
+    private final Target target;
+    private final Set<String> unstored = new HashSet<>(); // the ids of changed and removed members
+    private final Set<String> storing = new HashSet<>();
+    private int epoch;
+    private long memberBytes;
+
+    /// Loads a `stored` group. Its members have one session timeout to find this coordinator.
+    EpochGroup(Roster stored, long now) {
+        name = stored.getName();
+        epoch = Math.max(1, stored.getEpoch()); // a member with the epoch 0 would be joining
+        stored.getMembersList().forEach(member -> add(new EpochMember(member, now)));
+        target = new Target(Math.max(1, stored.getTargetEpoch()), members.values());
+    }
+
+    private void add(EpochMember member) {
+        members.put(member.id(), member);
+        owned.addAll(member.owned());
+        memberBytes += EpochMember.bytes(member.profile);
+    }
+
+    private void drop(EpochMember member) {
+        members.remove(member.id());
+        member.owned().forEach(owned::remove);
+        memberBytes -= EpochMember.bytes(member.profile);
+        unstored.add(member.id());
+    }
+
+    /// Lets a member join, go on or leave.
+    ///
+    /// @param room throws unless the group may grow by that many bytes
+    ConsumerGroupHeartbeatResponseData heartbeat(
+            Heartbeat heartbeat, TopicView topics, LongConsumer room, long now) {
+        var response = new ConsumerGroupHeartbeatResponseData().setMemberId(heartbeat.memberId());
+        if (heartbeat.epoch() < Heartbeat.JOINS) {
+            leave(heartbeat, now);
+            return response.setMemberEpoch(heartbeat.epoch());
+        }
+        EpochMember member =
+                heartbeat.epoch() == Heartbeat.JOINS
+                        ? join(heartbeat, topics, room, now)
+                        : resume(heartbeat, topics, room);
+        heartbeat.matches().ifPresent(found -> member.searched = Optional.of(found.search()));
+        epoch = target.update(epoch, members.values(), topics, room);
+        member.heard = now;
+        boolean isReassigned = reconcile(member, heartbeat, topics, now);
+        if (isReassigned || heartbeat.isFull()) {
+            response.setAssignment(assignment(member));
+        }
+        boolean waits = member.revoking.isEmpty() && !hasArrived(member);
+        return response.setMemberEpoch(member.epoch)
+                .setHeartbeatIntervalMs(waits ? WAITING_MILLIS : HEARTBEAT_MILLIS);
+    }
+
+    // Not every client detects truncation, so a member that was reading a partition when it was
+    // recovered must return to its committed offsets. It owns its partitions until it rejoins.
+    private EpochMember resume(Heartbeat heartbeat, TopicView topics, LongConsumer room) {
+        EpochMember member = member(heartbeat.memberId(), heartbeat.asked().instanceId());
+        member.requireEpoch(heartbeat);
+        if (member.readsLostRecords(topics)) {
+            throw Errors.FENCED_MEMBER_EPOCH.exception(
+                    "a partition was recovered; the member must return to its committed offsets");
+        }
+        update(member, admitted(heartbeat, Optional.of(member), room));
+        return member;
+    }
+
+    private EpochMember join(Heartbeat heartbeat, TopicView topics, LongConsumer room, long now) {
+        String id = heartbeat.memberId();
+        Optional<EpochMember> former =
+                ofInstance(heartbeat.asked().instanceId()).or(() -> find(id));
+        if (former.filter(one -> !one.id().equals(id) && one.epoch != Heartbeat.RESTARTS)
+                .isPresent()) {
+            throw Errors.UNRELEASED_INSTANCE_ID.exception(
+                    ("another consumer has the group.instance.id '%s'; give each consumer its own,"
+                                    + " or wait %s s for the session of a crashed one to end")
+                            .formatted(heartbeat.asked().instanceId(), SESSION_MILLIS / 1000));
+        }
+        RosterMember profile = admitted(heartbeat, former, room);
+        EpochMember member =
+                former.orElseGet(
+                        () -> new EpochMember(RosterMember.newBuilder().setId(id).build(), now));
+        if (former.isEmpty()) {
+            add(member);
+        } else if (!member.id().equals(id)) {
+            rename(member, id);
+        }
+        if (member.readsLostRecords(topics)) {
+            // The new epoch fences the commits that the member has sent before it rejoined.
+            var _ = member.revoke(_ -> true, now);
+            release(member);
+            epoch++;
+        }
+        update(member, profile);
+        return member;
+    }
+
+    // The next process of a static member takes over the partitions of the former one.
+    private void rename(EpochMember member, String id) {
+        find(id).ifPresent(this::remove);
+        drop(member);
+        target.rename(member.id(), id);
+        member.profile = member.profile.toBuilder().setId(id).build();
+        member.epoch = Heartbeat.JOINS;
+        add(member);
+    }
+
+    private static RosterMember admitted(
+            Heartbeat heartbeat, Optional<EpochMember> former, LongConsumer room) {
+        Optional<RosterMember> before = former.map(member -> member.profile);
+        RosterMember after = heartbeat.update(before.orElse(RosterMember.getDefaultInstance()));
+        long growth = EpochMember.bytes(after) - before.map(EpochMember::bytes).orElse(0L);
+        if (growth > 0) {
+            room.accept(growth);
+        }
+        return after;
+    }
+
+    private void update(EpochMember member, RosterMember profile) {
+        if (profile.equals(member.profile)) {
+            return;
+        }
+        if (!EpochMember.topics(profile).equals(EpochMember.topics(member.profile))) {
+            epoch++;
+        }
+        memberBytes += EpochMember.bytes(profile) - EpochMember.bytes(member.profile);
+        member.profile = profile;
+        target.doubt();
+        unstored.add(member.id());
+    }
+
+    // Returns whether the partitions that are assigned to the member have changed.
+    private boolean reconcile(EpochMember member, Heartbeat heartbeat, TopicView topics, long now) {
+        if (hasArrived(member)) {
+            return false;
+        }
+        int epochBefore = member.epoch;
+        Set<PartitionKey> before = Set.copyOf(member.assigned.keySet());
+        Set<PartitionKey> wanted = target.of(member.id());
+        if (EpochMember.mayRead(heartbeat, member.revoking.keySet())) {
+            Set<String> subscribed = EpochMember.topics(member.profile);
+            var _ =
+                    member.revoke(
+                            key -> !subscribed.contains(topics.names().get(key.topic())), now);
+        } else {
+            release(member);
+            var _ = member.revoke(key -> !wanted.contains(key), now);
+            if (!EpochMember.mayRead(heartbeat, member.revoking.keySet())) {
+                release(member);
+                member.epoch = target.epoch();
+                wanted.stream()
+                        .filter(key -> !owned.contains(key))
+                        .forEach(key ->
+                                member.assigned.put(
+                                        key, key.owned(member.epoch, topics.logEpoch(key))));
+                owned.addAll(member.assigned.keySet());
+            }
+        }
+        boolean isReassigned = !member.assigned.keySet().equals(before);
+        if (isReassigned || member.epoch != epochBefore) {
+            member.previousEpoch = epochBefore;
+            unstored.add(member.id());
+        }
+        return isReassigned;
+    }
+
+    private void release(EpochMember member) {
+        if (!member.revoking.isEmpty()) {
+            member.revoking.keySet().forEach(owned::remove);
+            member.revoking.clear();
+            unstored.add(member.id());
+        }
+    }
+
+    // In the target's epoch, a member has only partitions of its target.
+    private boolean hasArrived(EpochMember member) {
+        return member.epoch == target.epoch()
+                && member.revoking.isEmpty()
+                && member.assigned.size() == target.of(member.id()).size();
+    }
+
+    private static Assignment assignment(EpochMember member) {
+        Assignment assignment = new Assignment();
+        PartitionKey.byTopic(member.assigned.keySet())
+                .forEach((topic, indexes) ->
+                        assignment
+                                .topicPartitions()
+                                .add(
+                                        new TopicPartitions()
+                                                .setTopicId(topic)
+                                                .setPartitions(indexes)));
+        return assignment;
+    }
+
+    private void leave(Heartbeat heartbeat, long now) {
+        EpochMember member = member(heartbeat.memberId(), heartbeat.asked().instanceId());
+        if (heartbeat.epoch() == Heartbeat.LEAVES) {
+            remove(member);
+            return;
+        }
+        release(member);
+        member.epoch = Heartbeat.RESTARTS;
+        member.assigned.replaceAll((_, one) -> one.toBuilder().clearEpoch().build());
+        member.heard = now;
+        unstored.add(member.id());
+    }
+
+    /// Removes `member`, and frees its partitions.
+    void remove(EpochMember member) {
+        drop(member);
+        target.forget(member.id());
+        epoch++;
+    }
+
+    /// Removes the members that have timed out, and returns them.
+    List<EpochMember> tick(long now) {
+        List<EpochMember> late =
+                members.values().stream().filter(member -> member.hasTimedOut(now)).toList();
+        late.forEach(this::remove);
+        return late;
+    }
+
+    Optional<EpochMember> find(String id) {
+        return Optional.ofNullable(members.get(id));
+    }
+
+    /// The static member with the id `instance`.
+    Optional<EpochMember> ofInstance(@Nullable String instance) {
+        return members.values().stream()
+                .filter(member -> !member.profile.getInstanceId().isEmpty())
+                .filter(member -> member.profile.getInstanceId().equals(instance))
+                .findAny();
+    }
+
+    /// Returns the member `id`. Throws if there is none, or if `instance` is not its instance id.
+    EpochMember member(String id, @Nullable String instance) {
+        EpochMember member =
+                find(id).filter(one ->
+                                instance == null || one.profile.getInstanceId().equals(instance))
+                        .or(() -> ofInstance(instance))
+                        .orElseThrow(Errors.UNKNOWN_MEMBER_ID::exception);
+        if (!member.id().equals(id)) {
+            throw Errors.FENCED_INSTANCE_ID.exception(
+                    "another consumer has joined with the group.instance.id '%s'; give each consumer its own"
+                            .formatted(instance));
+        }
+        return member;
+    }
+
+    /// Returns the change to store, if there is one. The caller reports the outcome to [#stored]
+    /// before it takes the next one. A change has all members that differ from the stored ones, so
+    /// the stored group never gives a partition two owners.
+    Optional<Roster> takeUnstored() {
+        if (unstored.isEmpty()) {
+            return Optional.empty();
+        }
+        Roster.Builder change = head();
+        for (String id : unstored) {
+            find(id).ifPresentOrElse(
+                            one -> change.addMembers(one.stored()), () -> change.addRemoved(id));
+        }
+        storing.addAll(unstored);
+        unstored.clear();
+        return Optional.of(change.build());
+    }
+
+    /// Reports whether the last change was stored. If not, the next change repeats its members.
+    void stored(boolean isStored) {
+        if (!isStored) {
+            unstored.addAll(storing);
+        }
+        storing.clear();
+    }
+
+    /// Whether the next coordinator would know all that has happened to the member `id`.
+    boolean isStored(String id) {
+        return !unstored.contains(id) && !storing.contains(id);
+    }
+
+    private Roster.Builder head() {
+        return Roster.newBuilder().setName(name).setEpoch(epoch).setTargetEpoch(target.epoch());
+    }
+
+    /// The group with all its members.
+    Roster roster() {
+        return head().addAllMembers(members().stream().map(EpochMember::stored).toList()).build();
+    }
+
+    Collection<EpochMember> members() {
+        return Collections.unmodifiableCollection(members.values());
+    }
+
+    int epoch() {
+        return epoch;
+    }
+
+    Target target() {
+        return target;
+    }
+
+    /// The topics to which any member subscribes.
+    Set<String> subscribed() {
+        return members.values().stream()
+                .flatMap(member -> EpochMember.topics(member.profile).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /// The state, as Kafka's tools show it.
+    String state() {
+        if (members.isEmpty()) {
+            return "Empty";
+        }
+        if (epoch > target.epoch()) {
+            return "Assigning";
+        }
+        return members.values().stream().allMatch(this::hasArrived) ? "Stable" : "Reconciling";
+    }
+
+    /// Whether the group has no members, and that is stored.
+    boolean isUnused() {
+        return members.isEmpty() && unstored.isEmpty() && storing.isEmpty();
+    }
+
+    /// An estimate of the group's memory use.
+    long bytes() {
+        return memberBytes + target.bytes();
+    }
+}

@@ -1,0 +1,135 @@
+package proglog.kafka;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.protocol.Errors;
+import proglog.named.v1.Ownership;
+import proglog.named.v1.RosterMember;
+
+/// A member of an [EpochGroup]. It owns the partitions that are assigned to it, and those that it
+/// was told to give up and may still read. Not thread-safe.
+final class EpochMember {
+
+    private static final int BYTES = 768;
+    private static final int BYTES_OF_A_NAME = 40; // besides its characters
+
+    /// What the member has said of itself; the epochs and partitions of this message are not set.
+    RosterMember profile;
+
+    int epoch;
+    int previousEpoch;
+    final Map<PartitionKey, Ownership> assigned = new HashMap<>();
+    final Map<PartitionKey, Ownership> revoking = new HashMap<>();
+    long heard;
+    long revokingSince;
+    Optional<Heartbeat.Search> searched = Optional.empty();
+
+    EpochMember(RosterMember stored, long now) {
+        profile =
+                stored.toBuilder()
+                        .clearEpoch()
+                        .clearPreviousEpoch()
+                        .clearAssigned()
+                        .clearRevoking()
+                        .build();
+        epoch = stored.getEpoch();
+        previousEpoch = stored.getPreviousEpoch();
+        stored.getAssignedList().forEach(one -> assigned.put(PartitionKey.of(one), one));
+        stored.getRevokingList().forEach(one -> revoking.put(PartitionKey.of(one), one));
+        heard = now;
+        revokingSince = now;
+    }
+
+    /// About how much memory a member with `profile` takes without its partitions.
+    static long bytes(RosterMember profile) {
+        long names = (long) profile.getTopicsCount() + profile.getMatchedCount();
+        return BYTES + BYTES_OF_A_NAME * names + profile.getSerializedSize();
+    }
+
+    /// The topics that a member with `profile` subscribes to, by name or by its pattern.
+    static Set<String> topics(RosterMember profile) {
+        Set<String> topics = new HashSet<>(profile.getTopicsList());
+        topics.addAll(profile.getMatchedList());
+        return topics;
+    }
+
+    String id() {
+        return profile.getId();
+    }
+
+    RosterMember stored() {
+        return profile.toBuilder()
+                .setEpoch(epoch)
+                .setPreviousEpoch(previousEpoch)
+                .addAllAssigned(assigned.values())
+                .addAllRevoking(revoking.values())
+                .build();
+    }
+
+    Set<PartitionKey> owned() {
+        Set<PartitionKey> owned = new HashSet<>(assigned.keySet());
+        owned.addAll(revoking.keySet());
+        return owned;
+    }
+
+    Optional<Ownership> ownership(PartitionKey partition) {
+        return Optional.ofNullable(assigned.getOrDefault(partition, revoking.get(partition)));
+    }
+
+    /// Fences a heartbeat from another epoch. The previous epoch passes, because the member may
+    /// have missed a response.
+    void requireEpoch(Heartbeat heartbeat) {
+        boolean isRetry =
+                heartbeat.epoch() < epoch
+                        && heartbeat.epoch() == previousEpoch
+                        && heartbeat.owned().filter(assigned.keySet()::containsAll).isPresent();
+        if (heartbeat.epoch() != epoch && !isRetry) {
+            throw Errors.FENCED_MEMBER_EPOCH.exception(
+                    "the member has the epoch %s, not %s; it must give up its partitions and rejoin"
+                            .formatted(epoch, heartbeat.epoch()));
+        }
+    }
+
+    /// Whether a partition was recovered after the member got it.
+    boolean readsLostRecords(TopicView topics) {
+        return !topics.logEpochs().isEmpty()
+                && owned().stream()
+                        .anyMatch(key ->
+                                ownership(key).orElseThrow().getLogEpoch() < topics.logEpoch(key));
+    }
+
+    /// Whether the member may still read one of `partitions`, as far as `heartbeat` tells.
+    static boolean mayRead(Heartbeat heartbeat, Collection<PartitionKey> partitions) {
+        return !partitions.isEmpty()
+                && heartbeat
+                        .owned()
+                        .map(own -> !Collections.disjoint(own, partitions))
+                        .orElse(true);
+    }
+
+    /// Tells the member to give up the assigned partitions that are `unwanted`. Returns whether it
+    /// has any.
+    boolean revoke(Predicate<PartitionKey> unwanted, long now) {
+        int before = revoking.size();
+        assigned.forEach((key, ownership) -> {
+            if (unwanted.test(key)) {
+                revoking.put(key, ownership);
+            }
+        });
+        revoking.keySet().forEach(assigned::remove);
+        revokingSince = revoking.size() > before ? now : revokingSince;
+        return revoking.size() > before;
+    }
+
+    /// Whether its session has ended, or it has kept a partition beyond its rebalance timeout.
+    boolean hasTimedOut(long now) {
+        return now - heard >= EpochGroup.SESSION_MILLIS
+                || (!revoking.isEmpty() && now - revokingSince >= profile.getRebalanceMillis());
+    }
+}

@@ -1,0 +1,131 @@
+package proglog.kafka;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import proglog.named.v1.RosterMember;
+
+/// A member's request to an [EpochGroup]. After its first one, a member sends only the fields that
+/// have changed, and the others are null.
+///
+/// @param matches what the member's pattern matches, if that may have changed
+record Heartbeat(
+        ConsumerGroupHeartbeatRequestData asked,
+        String clientId,
+        String host,
+        Optional<Matches> matches) {
+
+    /// The member epochs with a meaning of their own.
+    static final int JOINS = 0;
+
+    static final int LEAVES = -1;
+
+    /// A static member leaves, and keeps its partitions for its next process.
+    static final int RESTARTS = -2;
+
+    /// Everything on which the topics of a pattern depend.
+    ///
+    /// @param rules the generation of the ACL
+    record Search(String pattern, TopicView topics, long rules) {}
+
+    /// @param topics the names that `search` has found, and that the member may see
+    record Matches(Search search, List<String> topics) {}
+
+    /// Rejects a request that is wrong in any state of its group.
+    static void validate(ConsumerGroupHeartbeatRequestData asked) {
+        requireName(asked.groupId(), "group.id");
+        requireName(asked.memberId(), "the member id");
+        requireName(asked.instanceId(), "group.instance.id");
+        requireName(asked.rackId(), "client.rack");
+        int epoch = asked.memberEpoch();
+        require(epoch >= RESTARTS, "a member epoch is at least -2");
+        require(
+                epoch != RESTARTS || asked.instanceId() != null,
+                "a member that leaves with the epoch -2 must send its instance id");
+        if (epoch == JOINS) {
+            require(
+                    asked.rebalanceTimeoutMs() != -1,
+                    "a member that joins must send its rebalance timeout");
+            require(
+                    asked.topicPartitions() != null && asked.topicPartitions().isEmpty(),
+                    "a member that joins must send an empty list of partitions");
+            require(
+                    asked.subscribedTopicNames() != null || asked.subscribedTopicRegex() != null,
+                    "a member that joins must send its topics or its pattern");
+        }
+        if (asked.serverAssignor() != null && Assignor.named(asked.serverAssignor()).isEmpty()) {
+            throw Errors.UNSUPPORTED_ASSIGNOR.exception(
+                    "set group.remote.assignor to uniform or range");
+        }
+    }
+
+    private static void requireName(@Nullable String name, String what) {
+        if (name != null && (name.isBlank() || name.length() > Limits.GROUP_NAME_CHARACTERS)) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "set %s to 1 to %s characters".formatted(what, Limits.GROUP_NAME_CHARACTERS));
+        }
+    }
+
+    private static void require(boolean condition, String rule) {
+        if (!condition) {
+            throw Errors.INVALID_REQUEST.exception(rule);
+        }
+    }
+
+    String memberId() {
+        return asked.memberId();
+    }
+
+    int epoch() {
+        return asked.memberEpoch();
+    }
+
+    /// The partitions that the member owns, if it says so.
+    Optional<Set<PartitionKey>> owned() {
+        return Optional.ofNullable(asked.topicPartitions())
+                .map(topics ->
+                        topics.stream()
+                                .flatMap(topic ->
+                                        topic.partitions().stream()
+                                                .map(index ->
+                                                        new PartitionKey(topic.topicId(), index)))
+                                .collect(Collectors.toSet()));
+    }
+
+    /// Whether the member sends all fields, as it does when it may have missed a response.
+    boolean isFull() {
+        return asked.rebalanceTimeoutMs() != -1
+                && (asked.subscribedTopicNames() != null || asked.subscribedTopicRegex() != null)
+                && asked.topicPartitions() != null;
+    }
+
+    /// What the member has said of itself `before`, with what it says now.
+    RosterMember update(RosterMember before) {
+        RosterMember.Builder after =
+                before.toBuilder().setId(memberId()).setClientId(clientId).setHost(host);
+        Optional.ofNullable(asked.instanceId()).ifPresent(after::setInstanceId);
+        Optional.ofNullable(asked.rackId()).ifPresent(after::setRack);
+        Optional.ofNullable(asked.serverAssignor()).ifPresent(after::setAssignor);
+        if (asked.rebalanceTimeoutMs() != -1) {
+            after.setRebalanceMillis(asked.rebalanceTimeoutMs());
+        }
+        if (asked.subscribedTopicNames() != null) {
+            after.clearTopics()
+                    .addAllTopics(
+                            asked.subscribedTopicNames().stream().distinct().sorted().toList());
+        }
+        after.setPattern(
+                Objects.requireNonNullElse(asked.subscribedTopicRegex(), before.getPattern()));
+        if (!after.getPattern().equals(before.getPattern())) {
+            after.clearMatched();
+        }
+        matches.filter(found -> found.search().pattern().equals(after.getPattern()))
+                .ifPresent(found -> after.clearMatched().addAllMatched(found.topics()));
+        return after.build();
+    }
+}

@@ -1,0 +1,47 @@
+package proglog.kafka;
+
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+
+/// Rejects the members of share groups and streams groups. The port lists their heartbeats among
+/// its requests, because librdkafka waits without an error for a coordinator that lists them.
+final class AbsentGroups {
+
+    private static final String NO_SHARE_GROUPS =
+            "Proglog has no share groups: use a consumer group";
+    private static final String NO_STREAMS_GROUPS =
+            "Proglog has no streams groups: set group.protocol=classic";
+
+    private AbsentGroups() {}
+
+    static ShareGroupHeartbeatResponseData shareHeartbeat() {
+        return new ShareGroupHeartbeatResponseData()
+                .setErrorCode(reported(NO_SHARE_GROUPS))
+                .setErrorMessage(NO_SHARE_GROUPS);
+    }
+
+    static StreamsGroupHeartbeatResponseData streamsHeartbeat() {
+        return new StreamsGroupHeartbeatResponseData()
+                .setErrorCode(reported(NO_STREAMS_GROUPS))
+                .setErrorMessage(NO_STREAMS_GROUPS);
+    }
+
+    /// The response to a search for the coordinator of a share partition. Kafka has the same code
+    /// for the versions of FindCoordinator that the port serves.
+    static FindCoordinatorResponseData shareCoordinator() {
+        KafkaErrors.report(new ApiError(Errors.INVALID_REQUEST, NO_SHARE_GROUPS));
+        return new FindCoordinatorResponseData()
+                .setNodeId(-1)
+                .setPort(-1)
+                .setErrorCode(Errors.INVALID_REQUEST.code())
+                .setErrorMessage(NO_SHARE_GROUPS);
+    }
+
+    private static short reported(String message) {
+        KafkaErrors.report(new ApiError(Errors.UNSUPPORTED_VERSION, message));
+        return Errors.UNSUPPORTED_VERSION.code();
+    }
+}

@@ -1,0 +1,79 @@
+package proglog.kafka;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
+import proglog.named.History;
+import proglog.named.Topics;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.LogState;
+
+/// The topics and their recoveries as the [Coordinator] has last seen them. Its lock guards this.
+final class KnownTopics {
+
+    private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);
+
+    private Optional<CatalogueState> catalogue = Optional.empty();
+    private TopicView topics = TopicView.NONE;
+    private Map<Long, Integer> epochs = Map.of();
+
+    /// The same object for as long as no topic changes.
+    TopicView topics() {
+        return topics;
+    }
+
+    /// The epochs of the partitions that were ever recovered, by their ids.
+    Map<Long, Integer> epochs() {
+        return epochs;
+    }
+
+    /// Takes note of `latest`. Not every client detects truncation, so the members of `groups` that
+    /// were reading a partition when it was recovered must return to their committed offsets. An
+    /// [EpochGroup] sees to that itself.
+    void lookAt(CatalogueState latest, Map<String, ConsumerGroup> groups, long now) {
+        if (catalogue.equals(Optional.of(latest))) {
+            return;
+        }
+        catalogue = Optional.of(latest);
+        TopicView view = TopicView.of(Topics.all(latest));
+        topics = view.equals(topics) ? topics : view;
+        List<LogState> recovered =
+                latest.getLogsMap().values().stream()
+                        .filter(partition -> History.of(partition).epoch() > 0)
+                        .toList();
+        Map<Long, Integer> before = epochs;
+        epochs =
+                recovered.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        LogState::getId,
+                                        partition -> History.of(partition).epoch()));
+        if (!epochs.equals(before)) {
+            groups.forEach((name, group) -> rewind(name, group, recovered, now));
+        }
+    }
+
+    private void rewind(String name, ConsumerGroup group, List<LogState> recovered, long now) {
+        Optional<Set<String>> subscribed = CommitsApi.subscribed(group.subscriptions());
+        recovered.stream()
+                .filter(partition ->
+                        group.logEpoch(partition.getId()) < History.of(partition).epoch())
+                .map(LogState::getName)
+                .filter(partition ->
+                        subscribed.map(all -> all.contains(Topics.ofLog(partition))).orElse(true))
+                .findAny()
+                .ifPresent(partition -> {
+                    logger.warn(
+                            "partition '{}' was recovered, so the members of the group '{}'"
+                                    + " return to their committed offsets",
+                            partition,
+                            VisibleText.line(name));
+                    group.rewind(now);
+                });
+    }
+}
