@@ -117,6 +117,8 @@ final class Facts {
             case MemoryRecords records -> records.batches().forEach(batch -> addBatch(path, batch));
             case Collection<?> all when all.stream().allMatch(Message.class::isInstance) ->
                     all.forEach(entry -> addEntry(path, (Message) entry));
+            case Collection<?> all when path.endsWith(".partitions") || path.endsWith("Names") ->
+                    all.forEach(entry -> add(path, entry));
             case Collection<?> brokers -> add(path, brokers.size() + " brokers");
             case Long time
                     when Math.abs(time - System.currentTimeMillis())

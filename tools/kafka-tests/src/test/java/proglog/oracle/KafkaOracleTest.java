@@ -121,7 +121,10 @@ final class KafkaOracleTest {
             switch ((int) (seed % 3)) {
                 case 0 -> repeat(story, 30, topics::any);
                 case 1 -> repeat(story, 150, aboutRecords(story, topics));
-                default -> repeat(story, 120, aboutAGroup(story, topics));
+                default -> {
+                    repeat(story, 120, aboutAGroup(story, topics));
+                    repeat(story, 80, new EpochSteps(story, topics)::any);
+                }
             }
             topics.deleteAll();
         } catch (RuntimeException | AssertionError failure) {

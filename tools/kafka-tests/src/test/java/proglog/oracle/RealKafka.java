@@ -69,7 +69,8 @@ final class RealKafka implements AutoCloseable {
     }
 
     // Besides the addresses, the settings fit one broker, save time, and keep the background tasks
-    // from deleting records in the middle of a story. Neither broker creates topics on first use.
+    // from deleting records in the middle of a story. Neither broker creates topics on first use,
+    // or changes the protocol of a group that has members.
     private static String settings(int port, int controllerPort, Path directory) {
         return """
         process.roles=broker,controller
@@ -86,6 +87,9 @@ final class RealKafka implements AutoCloseable {
         num.io.threads=1
         controller.quorum.append.linger.ms=0
         group.initial.rebalance.delay.ms=0
+        group.consumer.assignment.interval.ms=0
+        group.consumer.assignor.offload.enable=false
+        group.consumer.migration.policy=disabled
         broker.session.timeout.ms=600000
         log.initial.task.delay.ms=86400000
         log.cleaner.backoff.ms=86400000

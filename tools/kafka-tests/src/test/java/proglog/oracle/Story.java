@@ -63,6 +63,7 @@ final class Story implements AutoCloseable {
                     ApiKeys.HEARTBEAT,
                     ApiKeys.OFFSET_FETCH,
                     ApiKeys.DESCRIBE_GROUPS,
+                    ApiKeys.CONSUMER_GROUP_DESCRIBE,
                     ApiKeys.LIST_GROUPS);
 
     final Dice dice;
