@@ -1,0 +1,56 @@
+package proglog.torture.transactions;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.kafka.common.errors.InterruptException;
+
+/// Threads of clients that end together. An unexpected exception fails the run. For many threads.
+final class Crew implements AutoCloseable {
+
+    private final Harness harness;
+    private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+    private volatile boolean isStopping; // only ever becomes true
+
+    /// The work of one client. Each of its calls has a time limit.
+    interface Work {
+        void run() throws InterruptedException;
+    }
+
+    Crew(Harness harness) {
+        this.harness = harness;
+    }
+
+    void start(String name, Work work) {
+        threads.add(Thread.ofVirtual().name(name).start(() -> run(name, work)));
+    }
+
+    private void run(String name, Work work) {
+        try {
+            work.run();
+        } catch (InterruptedException | InterruptException _) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException failure) {
+            harness.violated("clients get only documented errors", name + ": " + failure);
+        }
+    }
+
+    /// Whether the clients should end after their current step.
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    /// Waits until all clients have ended, including those that they have started.
+    void finish() throws InterruptedException {
+        isStopping = true;
+        for (Thread thread = threads.peek(); thread != null; thread = threads.peek()) {
+            thread.join();
+            threads.remove(thread);
+        }
+    }
+
+    @Override
+    public void close() {
+        isStopping = true;
+        threads.forEach(Thread::interrupt);
+    }
+}

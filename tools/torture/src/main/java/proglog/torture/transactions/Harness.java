@@ -1,0 +1,32 @@
+package proglog.torture.transactions;
+
+import java.util.List;
+
+/// What the transactions need from the run around them. For many threads. Times are nanoseconds
+/// since the start of the run.
+public interface Harness {
+
+    /// A period. Immutable.
+    record Period(long start, long end) {}
+
+    /// The current time.
+    long now();
+
+    /// Whether the faults are over, so that the clients should finish.
+    boolean isOver();
+
+    /// The periods until now in which every partition and the coordinator were able to work.
+    List<Period> workingPeriods();
+
+    /// Writes a line to the run's history.
+    void note(String event);
+
+    /// Adds one to a figure of the report.
+    void count(String figure);
+
+    /// Sets a figure of the report to `value`, unless the figure is higher.
+    void raise(String figure, long value);
+
+    /// Makes the run fail.
+    void violated(String promise, String evidence);
+}

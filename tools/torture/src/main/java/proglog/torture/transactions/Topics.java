@@ -1,0 +1,111 @@
+package proglog.torture.transactions;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import proglog.Deadline;
+
+/// The two topics of the transactions, and consumers of their committed records. Immutable.
+///
+/// @param settings those of a client that talks to the nodes directly
+record Topics(Map<String, Object> settings) {
+
+    static final String INPUT = "inputs";
+    static final List<TopicPartition> INPUTS = partitions(INPUT, 3);
+    static final List<TopicPartition> RESULTS = partitions("results", 2);
+    static final List<TopicPartition> ALL =
+            Stream.concat(INPUTS.stream(), RESULTS.stream()).toList();
+
+    static final Duration POLL = Duration.ofMillis(200);
+    static final Duration CALL = Duration.ofSeconds(5);
+
+    private static List<TopicPartition> partitions(String topic, int count) {
+        return IntStream.range(0, count).mapToObj(i -> new TopicPartition(topic, i)).toList();
+    }
+
+    void create() throws IOException, InterruptedException {
+        try (Admin admin = Admin.create(settings)) {
+            create(admin, INPUTS);
+            create(admin, RESULTS);
+        }
+    }
+
+    private static void create(Admin admin, List<TopicPartition> partitions)
+            throws IOException, InterruptedException {
+        String name = partitions.getFirst().topic();
+        NewTopic topic =
+                new NewTopic(name, Optional.of(partitions.size()), Optional.empty())
+                        .configs(Map.of("retention.bytes", "-1"));
+        try {
+            admin.createTopics(List.of(topic)).all().get();
+        } catch (ExecutionException failure) {
+            if (!(failure.getCause() instanceof TopicExistsException)) { // by an attempt in doubt
+                throw new IOException(
+                        "the topic %s cannot be created: %s".formatted(name, failure.getCause()),
+                        failure);
+            }
+        }
+    }
+
+    /// A consumer with `read_committed` and `more` settings; the caller closes it.
+    KafkaConsumer<String, String> connect(Map<String, Object> more) {
+        Map<String, Object> own = new HashMap<>(settings);
+        own.put("isolation.level", "read_committed");
+        own.put("enable.auto.commit", false);
+        own.put("auto.offset.reset", "earliest");
+        own.putAll(more);
+        return new KafkaConsumer<>(own, new StringDeserializer(), new StringDeserializer());
+    }
+
+    /// The committed records below `ends`; empty if they cannot be read before the `deadline`.
+    Optional<List<Seen>> read(
+            Map<TopicPartition, Long> ends, Deadline deadline, Recorder recorder) {
+        List<Seen> log = new ArrayList<>();
+        try (var consumer = connect(Map.of())) {
+            consumer.assign(ends.keySet());
+            while (!deadline.hasPassed()) {
+                try {
+                    consumer.poll(POLL)
+                            .forEach(it -> log.add(Seen.of(it, recorder.harness().now())));
+                    if (ends.entrySet().stream()
+                            .allMatch(end ->
+                                    consumer.position(end.getKey(), CALL) >= end.getValue())) {
+                        return Optional.of(log);
+                    }
+                } catch (TimeoutException failure) {
+                    recorder.failed("the last reader", failure);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// The stable offsets of `group` in the inputs, with 0 for none; empty if the call fails.
+    Optional<Map<TopicPartition, Long>> offsets(String group, Recorder recorder) {
+        try (var consumer = connect(Map.of("group.id", group))) {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            INPUTS.forEach(partition -> offsets.put(partition, 0L));
+            consumer.committed(offsets.keySet(), CALL)
+                    .forEach((partition, told) ->
+                            offsets.put(partition, told == null ? 0 : told.offset()));
+            return Optional.of(offsets);
+        } catch (TimeoutException failure) {
+            recorder.failed("the offsets of " + group, failure);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package proglog.torture.transactions;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import javax.net.SocketFactory;
+import org.apache.kafka.common.TopicPartition;
+import proglog.Deadline;
+
+/// The transactional clients of a run, from their start to the check of their history. For one
+/// thread at a time.
+public final class TransactionLoad {
+
+    /// The number of partitions that [#createTopics] adds to the cluster.
+    public static final int PARTITIONS = Topics.ALL.size();
+
+    private static final int WRITERS_PER_PROTOCOL = 2;
+    private static final int MOST_WRITES = 8; // of a writer's transaction
+    private static final int SMALL_BYTES = 100; // two records: several batches are in flight
+    private static final int MOST_REPORTED = 5; // violations of one promise
+    private static final List<String> CODECS = List.of("none", "gzip", "lz4", "zstd");
+
+    // For each step after the faults. It is longer than the session of a member that has crashed.
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    private final Topics topics;
+    private final List<InetSocketAddress> nodes;
+    private final SocketFactory sockets;
+    private final Duration pause;
+    private final Random random;
+    private final Harness harness;
+    private final Recorder recorder;
+
+    /// Starts nothing yet.
+    ///
+    /// @param settings those of a client that talks to the nodes directly
+    /// @param nodes the addresses of the nodes' Kafka ports
+    /// @param sockets makes connections to those ports
+    /// @param pause the average time for which a transaction stays open and idle
+    public TransactionLoad(
+            Map<String, Object> settings,
+            List<InetSocketAddress> nodes,
+            SocketFactory sockets,
+            Duration pause,
+            long seed,
+            Harness harness) {
+        this.topics = new Topics(Map.copyOf(settings));
+        this.nodes = List.copyOf(nodes);
+        this.sockets = sockets;
+        this.pause = pause;
+        this.random = new Random(seed);
+        this.harness = harness;
+        this.recorder = new Recorder(harness);
+    }
+
+    /// Creates the topics of the inputs and of the results.
+    public void createTopics() throws IOException, InterruptedException {
+        topics.create();
+    }
+
+    /// Runs the clients until the faults are over, lets them finish, and reports each violation.
+    public void run() throws IOException, InterruptedException {
+        var faults = new RequestFaults(fork(), pause.multipliedBy(3), harness);
+        Optional<TransactionHistory.End> end;
+        try (Proxy old = new Proxy(sockets, Protocol.OLD, faults);
+                Proxy current = new Proxy(sockets, Protocol.KIP_890, faults);
+                OffsetWatch watch = OffsetWatch.connect(topics, recorder);
+                Crew readers = new Crew(harness);
+                Crew transformers = new Crew(harness);
+                Crew writers = new Crew(harness)) {
+            readers.start("the offsets' watch", () -> watch.run(readers));
+            startReader("reader of large fetches", Map.of(), readers);
+            startReader(
+                    "reader of small fetches",
+                    Map.of("max.partition.fetch.bytes", 4 * SMALL_BYTES),
+                    readers);
+            startProducers("old", old, writers, transformers);
+            startProducers("new", current, writers, transformers);
+            writers.finish();
+            awaitResults(watch);
+            transformers.finish();
+            end = readEnd(watch);
+            readers.finish();
+        }
+        for (Protocol protocol : Protocol.values()) {
+            if (!faults.hasSeen(protocol)) {
+                violated(Promise.PROGRESS, "no producer has run a transaction " + protocol.words());
+            }
+        }
+        report(recorder.history(end));
+    }
+
+    /// Whether a transaction with results has been committed. Any thread may ask.
+    public boolean hasResults() {
+        return recorder.hasResults();
+    }
+
+    private Random fork() {
+        return new Random(random.nextLong());
+    }
+
+    private void startReader(String name, Map<String, Object> settings, Crew crew) {
+        crew.start(
+                name,
+                () -> {
+                    try (var consumer = topics.connect(settings)) {
+                        consumer.assign(Topics.ALL);
+                        while (!crew.isStopping()) {
+                            consumer.poll(Topics.POLL)
+                                    .forEach(it -> recorder.read(name, Seen.of(it, harness.now())));
+                        }
+                    }
+                });
+    }
+
+    private void startProducers(String prefix, Proxy proxy, Crew writers, Crew transformers) {
+        for (int number = 1; number <= WRITERS_PER_PROTOCOL; number++) {
+            Application writer = application(prefix + "-writer" + number, proxy, writers);
+            Random own = fork();
+            writers.start(writer.name(), () -> write(writer, own));
+        }
+        for (String group : Transformer.GROUPS) {
+            Application member = application(prefix + "-" + group, proxy, transformers);
+            Transformer transformer = new Transformer(group, member, topics, fork(), recorder);
+            transformers.start(member.name(), () -> transformer.run(transformers));
+        }
+    }
+
+    private Application application(String name, Proxy proxy, Crew crew) {
+        List<String> servers =
+                nodes.stream()
+                        .map(proxy::open)
+                        .map(own -> own.getAddress().getHostAddress() + ":" + own.getPort())
+                        .toList();
+        Map<String, Object> settings =
+                Map.of(
+                        "bootstrap.servers",
+                        servers,
+                        "request.timeout.ms",
+                        (int) Topics.CALL.toMillis(),
+                        "metadata.max.age.ms",
+                        Topics.CALL.toMillis(),
+                        "metric.reporters",
+                        List.of(),
+                        "batch.size",
+                        SMALL_BYTES,
+                        "compression.type",
+                        CODECS.get(random.nextInt(CODECS.size())));
+        return new Application(name, settings, pause, fork(), recorder, crew);
+    }
+
+    // A writer ends with a transaction that it has begun after the faults, and has committed.
+    private void write(Application writer, Random own) throws InterruptedException {
+        try (writer) {
+            while (!harness.isOver()) {
+                var _ = writeOnce(writer, own);
+            }
+            Deadline deadline = Deadline.after(PATIENCE);
+            while (!writeOnce(writer, own)) {
+                if (deadline.hasPassed()) {
+                    violated(Promise.PROGRESS, writer.name() + " cannot commit");
+                    return;
+                }
+            }
+        }
+    }
+
+    private static boolean writeOnce(Application writer, Random own) throws InterruptedException {
+        List<Write> writes =
+                Stream.generate(() -> Topics.INPUTS.get(own.nextInt(Topics.INPUTS.size())))
+                        .limit(own.nextInt(2, MOST_WRITES + 1))
+                        .map(Write::input)
+                        .toList();
+        return writer.isReady() && writer.transact(writes, Optional.empty());
+    }
+
+    // The checker reports the inputs that a group has not reached.
+    private void awaitResults(OffsetWatch watch) throws InterruptedException {
+        Map<TopicPartition, Long> needed = new HashMap<>();
+        read(Topics.INPUTS, watch)
+                .orElse(List.of())
+                .forEach(input -> needed.put(input.partition(), input.offset() + 1));
+        Deadline deadline = Deadline.after(PATIENCE);
+        for (String group : Transformer.GROUPS) {
+            var _ = deadline.poll(Topics.POLL, () -> hasReached(group, needed));
+        }
+    }
+
+    private boolean hasReached(String group, Map<TopicPartition, Long> needed) {
+        return topics.offsets(group, recorder)
+                .filter(offsets ->
+                        needed.entrySet().stream()
+                                .allMatch(it ->
+                                        offsets.getOrDefault(it.getKey(), 0L) >= it.getValue()))
+                .isPresent();
+    }
+
+    private Optional<List<Seen>> read(List<TopicPartition> partitions, OffsetWatch watch)
+            throws InterruptedException {
+        return watch.awaitStable(partitions, Deadline.after(StableOffsets.LIMIT.plusSeconds(10)))
+                .flatMap(ends -> topics.read(ends, Deadline.after(PATIENCE), recorder));
+    }
+
+    private Optional<TransactionHistory.End> readEnd(OffsetWatch watch)
+            throws InterruptedException {
+        Optional<List<Seen>> log = read(Topics.ALL, watch);
+        if (log.isEmpty()) {
+            violated(Promise.PROGRESS, "read_committed does not reach the ends of the topics");
+            return Optional.empty();
+        }
+        Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
+        Deadline deadline = Deadline.after(StableOffsets.LIMIT);
+        for (String group : Transformer.GROUPS) {
+            do {
+                topics.offsets(group, recorder).ifPresent(told -> offsets.put(group, told));
+            } while (!offsets.containsKey(group) && !deadline.hasPassed());
+            if (!offsets.containsKey(group)) {
+                violated(Promise.PROGRESS, "the group %s has no stable offsets".formatted(group));
+            }
+        }
+        harness.raise("committed records of transactions checked", log.get().size());
+        return Optional.of(new TransactionHistory.End(log.get(), offsets));
+    }
+
+    private void report(TransactionHistory history) {
+        harness.raise(
+                "longest hold of a last stable offset while one node at most was sick, ms",
+                StableOffsets.longest(history.samples(), history.working()).toMillis());
+        Map<Promise, List<String>> found = new EnumMap<>(Promise.class);
+        for (Promise.Broken broken : TransactionChecker.check(history)) {
+            found.computeIfAbsent(broken.promise(), _ -> new ArrayList<>()).add(broken.evidence());
+        }
+        found.forEach((promise, evidence) -> {
+            evidence.stream().limit(MOST_REPORTED).forEach(one -> violated(promise, one));
+            if (evidence.size() > MOST_REPORTED) {
+                violated(promise, "and %s more".formatted(evidence.size() - MOST_REPORTED));
+            }
+        });
+    }
+
+    private void violated(Promise promise, String evidence) {
+        harness.violated(promise.words(), evidence);
+    }
+}

@@ -1,0 +1,13 @@
+/// Runs Kafka's transactions during a run, and checks what they promise.
+///
+/// Writers put transactions into an input topic. Two consumer groups turn each committed input into
+/// one result in an output topic, with their offsets in the same transaction. Readers follow both
+/// topics with `read_committed`. Each producer talks to the nodes through a proxy that delays and
+/// repeats its requests.
+///
+/// Start with `TransactionChecker` for the promises. It is a pure function of a
+/// `TransactionHistory`, which [proglog.torture.transactions.TransactionLoad] records.
+@NullMarked
+package proglog.torture.transactions;
+
+import org.jspecify.annotations.NullMarked;
