@@ -2,18 +2,21 @@ package proglog.torture;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import proglog.CommitLogException;
 import proglog.logs.v1.LogInfo;
+import proglog.torture.transactions.TransactionLoad;
 
 /// The named logs of a run: a [NamedLogWriter] for each, [KafkaClients] with a topic, and an
 /// operator who moves their replicas and changes their retention. For one thread only.
@@ -30,6 +33,7 @@ final class NamedLogClients {
     private final List<NamedLogWriter> writers = new ArrayList<>();
     private long startedAt;
     private boolean hasCompactedTopic;
+    private int transactionalPartitions;
 
     NamedLogClients(
             TortureSettings settings,
@@ -75,12 +79,36 @@ final class NamedLogClients {
         startedAt = context.history().now();
     }
 
-    /// Adds the [CompactedTopic], which needs all nodes upgraded.
-    void startCompaction(ClientThreads clients) {
+    /// Adds the [CompactedTopic] and the transactions, which need all nodes upgraded.
+    void startAfterUpgrade(ClientThreads clients) throws IOException, InterruptedException {
         if (!writers.isEmpty()) {
             new CompactedTopic(cluster, operator, context, violations)
                     .start(clients, 250 + 4 * settings.timing().pause().toMillis());
             hasCompactedTopic = true;
+        }
+        if (settings.hasTransactions()) {
+            startTransactions(clients);
+        }
+    }
+
+    private void startTransactions(ClientThreads clients) throws IOException, InterruptedException {
+        Map<String, Object> client = KafkaClients.settings(cluster, "root");
+        var load =
+                new TransactionLoad(
+                        client,
+                        cluster.voters().stream()
+                                .map(node -> new InetSocketAddress(node.host(), KafkaClients.PORT))
+                                .toList(),
+                        KafkaSocket.tls(client).getSocketFactory(),
+                        settings.timing().pause().multipliedBy(2).plusMillis(100),
+                        settings.seed(),
+                        new RunHarness(context, violations));
+        load.createTopics();
+        transactionalPartitions = TransactionLoad.PARTITIONS;
+        clients.add("transactions", load::run);
+        if (!ClusterObserver.await(TortureRun.START, load::hasResults)) {
+            violations.add(
+                    "transactions commit in a healthy cluster", "no result before the faults");
         }
     }
 
@@ -116,6 +144,7 @@ final class NamedLogClients {
                 + settings.goal().partitions()
                 + KafkaClients.PARTITIONS
                 + 1
+                + transactionalPartitions
                 + (hasCompactedTopic ? 1 : 0);
     }
 

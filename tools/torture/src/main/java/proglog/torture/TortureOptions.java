@@ -108,6 +108,13 @@ final class TortureOptions {
     private int logs;
 
     @Option(
+            names = "--transactions",
+            description =
+                    "Also run Kafka's transactions, delay and repeat their requests, and check"
+                            + " that each input has exactly one result. Needs --logs.")
+    private boolean hasTransactions;
+
+    @Option(
             names = "--grow",
             description =
                     "Grow three nodes to six in three zones, rebalance under faults, lose a zone,"
@@ -158,7 +165,8 @@ final class TortureOptions {
                 accessList,
                 logs,
                 goal(),
-                grows);
+                grows,
+                hasTransactions);
     }
 
     private RecoveryGoal goal() {

@@ -135,14 +135,11 @@ final class TortureRun {
                         backups.run();
                     });
         }
-        boolean goesOn =
-                settings.former().isEmpty()
-                        || run(schedule.next(EpisodePlan.upgrade(settings.timing().longest())));
-        if (goesOn && !hasLogsAtOnce) {
-            named.start(clients);
-        }
-        if (goesOn) {
-            named.startCompaction(clients);
+        boolean goesOn = true;
+        if (settings.former().isPresent()) {
+            goesOn = upgrade(clients, hasLogsAtOnce);
+        } else {
+            named.startAfterUpgrade(clients);
         }
         if (goesOn && settings.grows()) {
             progress.show("growing to %s nodes".formatted(Growth.NODES));
@@ -154,6 +151,22 @@ final class TortureRun {
         }
         if (goesOn && settings.isJRaft() && !ClusterObserver.await(START, backups::hasRestored)) {
             violations.add("a healthy cluster can be backed up", "no backup in the whole run");
+        }
+    }
+
+    // Transactions begin only after the last node is upgraded, so they get a restart of their own.
+    private boolean upgrade(ClientThreads clients, boolean hasLogs)
+            throws IOException, InterruptedException {
+        EpisodePlan restart = EpisodePlan.upgrade(settings.timing().longest());
+        try (var _ = BrokerIdWatch.start(cluster, context.figures(), violations)) {
+            if (!run(schedule.next(restart))) {
+                return false;
+            }
+            if (!hasLogs) {
+                named.start(clients);
+            }
+            named.startAfterUpgrade(clients);
+            return !settings.hasTransactions() || run(schedule.next(restart));
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.Set;
 /// @param logs number of named logs
 /// @param goal for the recovery of a run with named logs
 /// @param grows whether the run begins with the scenario of [Growth]
+/// @param hasTransactions whether transactional clients run
 record TortureSettings(
         long seed,
         Set<FaultKind> kinds,
@@ -38,7 +39,8 @@ record TortureSettings(
         Path accessList,
         int logs,
         RecoveryGoal goal,
-        boolean grows) {
+        boolean grows,
+        boolean hasTransactions) {
 
     /// Rejects invalid settings.
     TortureSettings {
@@ -60,6 +62,9 @@ record TortureSettings(
         }
         if (grows && (nodes != 3 || logs == 0)) {
             throw new IllegalArgumentException("--grow needs --nodes 3, and --logs 1 or more");
+        }
+        if (hasTransactions && logs == 0) {
+            throw new IllegalArgumentException("--transactions needs --logs 1 or more");
         }
         if (!time.isPositive()) {
             throw new IllegalArgumentException(
@@ -107,6 +112,7 @@ record TortureSettings(
                 accessList,
                 logs,
                 goal,
-                grows);
+                grows,
+                hasTransactions);
     }
 }

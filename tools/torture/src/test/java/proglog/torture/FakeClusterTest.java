@@ -34,6 +34,7 @@ final class FakeClusterTest {
                         Path.of("../../ch05-security/acl"),
                         0,
                         RecoveryGoal.DEFAULT,
+                        false,
                         false);
         StatusLine silent = new StatusLine(new PrintWriter(new StringWriter()), false);
         Capabilities bare =

@@ -26,6 +26,7 @@ final class MainTest {
                     --kinds stalled-client      | has stalled-client, which needs --logs 1 or more
                     --logs 1 --kinds empty-node | has empty-node, which needs --nodes 5
                     --partitions 100            | need --logs 1 or more
+                    --transactions              | --transactions needs --logs 1 or more
                     --logs 1 --partitions 0     | --partitions is 0, must be from 1 to 240
                     --logs 1 --ready-within 0   | --ready-within is 0, must be 1 or more
                     --checkout none   | none is no checkout that is built
