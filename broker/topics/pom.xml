@@ -152,6 +152,7 @@
                 <source>src/main/placement</source>
                 <source>src/main/cluster</source>
                 <source>src/main/compaction</source>
+                <source>src/main/isolation</source>
                 <source>src/main/partition</source>
                 <source>src/main/transactions</source>
                 <source>src/main/producers</source>

@@ -6,6 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// can read, although the next server may be behind. Thread-safe.
 final class SeenOffsets {
 
+    /// Stays at 0.
+    static final SeenOffsets IGNORED = new SeenOffsets();
+
     private final AtomicLong next = new AtomicLong();
 
     /// One above the highest offset seen.
@@ -15,7 +18,7 @@ final class SeenOffsets {
 
     /// The client has seen that the log has all offsets below `offset`.
     void add(long offset) {
-        if (offset > next.get()) {
+        if (offset > next.get() && this != IGNORED) {
             next.accumulateAndGet(offset, Math::max);
         }
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.logs.v1.LogInfo;
@@ -20,11 +21,13 @@ final class KnownPartitions {
 
     private final String topic;
     private final Logs logs;
+    private final UnaryOperator<NamedLog> view;
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
     private volatile List<NamedLog> known = List.of(); // written under this
     private volatile long askedAt = System.nanoTime();
 
-    private KnownPartitions(String topic, Logs logs) {
+    private KnownPartitions(String topic, Logs logs, UnaryOperator<NamedLog> view) {
+        this.view = view;
         this.topic = topic;
         this.logs = logs;
     }
@@ -35,11 +38,19 @@ final class KnownPartitions {
                     "'%s' is not the name of a topic: a name with a colon refers to a single log"
                             .formatted(topic));
         }
-        KnownPartitions partitions = new KnownPartitions(topic, logs);
+        KnownPartitions partitions = new KnownPartitions(topic, logs, UnaryOperator.identity());
         // A list would not say whether the topic is missing, or hidden by the ACL.
         partitions.known = List.of(logs.open(topic));
         var unused = partitions.refresh();
         return partitions;
+    }
+
+    /// The same partitions, each as [NamedLog#readCommitted].
+    KnownPartitions readCommitted() {
+        KnownPartitions committed = new KnownPartitions(topic, logs, NamedLog::readCommitted);
+        committed.known = known.stream().map(NamedLog::readCommitted).toList();
+        committed.askedAt = askedAt;
+        return committed;
     }
 
     /// Asks the cluster for the partitions.
@@ -53,7 +64,7 @@ final class KnownPartitions {
             return known;
         }
         for (LogInfo log = all.get(after(found)); log != null; log = all.get(after(found))) {
-            found.add(logs.open(log));
+            found.add(view.apply(logs.open(log)));
         }
         return learn(found);
     }

@@ -21,6 +21,8 @@ record LogCalls(Attempts attempts, RandomGenerator random) {
 
     private static final Metadata.Key<String> NAME =
             Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> COMMITTED =
+            Metadata.Key.of("proglog-read-committed", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> ID =
             Metadata.Key.of("proglog-log-of-id", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -37,6 +39,14 @@ record LogCalls(Attempts attempts, RandomGenerator random) {
         if (id != 0) {
             headers.put(ID, Long.toHexString(id));
         }
+        return headers;
+    }
+
+    /// The same for a read of committed records.
+    static Metadata namingCommitted(String name, long id) {
+        Metadata headers = naming(name, id);
+        headers.discardAll(NAME);
+        headers.put(COMMITTED, name);
         return headers;
     }
 

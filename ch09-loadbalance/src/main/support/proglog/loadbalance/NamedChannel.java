@@ -16,22 +16,32 @@ final class NamedChannel extends ManagedChannel {
 
     private final LogPlaces places;
     private final boolean hasEnvelopes;
+    private final boolean readsCommitted;
     private volatile boolean isShutdown; // only ever becomes true
 
-    NamedChannel(LogPlaces places, boolean hasEnvelopes) {
+    NamedChannel(LogPlaces places, boolean hasEnvelopes, boolean readsCommitted) {
+        this.readsCommitted = readsCommitted;
         this.places = places;
         this.hasEnvelopes = hasEnvelopes;
     }
 
+    // A record that this client has appended may come after an open transaction.
     SeenOffsets seen() {
-        return places.seen();
+        return readsCommitted ? SeenOffsets.IGNORED : places.seen();
     }
 
     @Override
     public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-        Metadata naming = LogCalls.naming(places.name(), places.id());
+        boolean isCommitted =
+                readsCommitted
+                        && RoutingRule.of(method.getFullMethodName()) == RoutingRule.FOLLOWER;
+        Metadata naming =
+                isCommitted
+                        ? LogCalls.namingCommitted(places.name(), places.id())
+                        : LogCalls.naming(places.name(), places.id());
         naming.put(ENVELOPES, String.valueOf(hasEnvelopes));
-        return new NamedCall<>(places, naming, method, options);
+        ClientCall<Q, A> call = new NamedCall<>(places, naming, method, options);
+        return isCommitted ? new CommittedCall<>(call) : call;
     }
 
     @Override

@@ -2,6 +2,7 @@ package proglog.loadbalance;
 
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import proglog.Consistency;
@@ -35,13 +36,26 @@ public final class NamedLog {
     private final LogCalls calls;
     private final Proglog envelopes;
     private final Proglog values;
+    private final Function<NamedChannel, Proglog> clients;
+    private Optional<NamedLog> committed; // guarded by this
+    private boolean isClosed; // guarded by this
 
     /// @param clients makes a client of the log behind a channel
     NamedLog(LogPlaces places, LogCalls calls, Function<NamedChannel, Proglog> clients) {
+        this(places, calls, clients, false);
+    }
+
+    private NamedLog(
+            LogPlaces places,
+            LogCalls calls,
+            Function<NamedChannel, Proglog> clients,
+            boolean readsCommitted) {
+        this.clients = clients;
+        this.committed = readsCommitted ? Optional.of(this) : Optional.empty();
         this.places = places;
         this.calls = calls;
-        this.envelopes = clients.apply(new NamedChannel(places, true));
-        this.values = clients.apply(new NamedChannel(places, false));
+        this.envelopes = clients.apply(new NamedChannel(places, true, readsCommitted));
+        this.values = clients.apply(new NamedChannel(places, false, readsCommitted));
     }
 
     /// Its name.
@@ -130,6 +144,20 @@ public final class NamedLog {
         return new MessageConsumer(envelopes.consumer(name));
     }
 
+    /// This log as Kafka's `isolation.level=read_committed` shows it. The records of aborted
+    /// transactions are gaps, and it ends with the last committed record before any open one.
+    public synchronized NamedLog readCommitted() {
+        if (committed.isEmpty()) {
+            committed = Optional.of(new NamedLog(places, calls, clients, true));
+            committed.filter(view -> isClosed).ifPresent(NamedLog::close);
+        }
+        return committed.orElseThrow();
+    }
+
+    private synchronized Optional<NamedLog> view() {
+        return committed.filter(log -> !log.equals(this));
+    }
+
     /// This log for code that was written for the default one: records are their values alone.
     public Proglog values() {
         return values;
@@ -144,10 +172,15 @@ public final class NamedLog {
     void release() {
         envelopes.release();
         values.release();
+        view().ifPresent(NamedLog::release);
     }
 
     void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
         envelopes.close();
         values.close();
+        view().ifPresent(NamedLog::close);
     }
 }

@@ -25,8 +25,12 @@ public final class Topic {
     private final Attempts attempts;
 
     Topic(String name, Logs logs, Attempts attempts) {
+        this(name, KnownPartitions.find(name, logs), attempts);
+    }
+
+    private Topic(String name, KnownPartitions partitions, Attempts attempts) {
         this.name = name;
-        this.partitions = KnownPartitions.find(name, logs);
+        this.partitions = partitions;
         this.attempts = attempts;
     }
 
@@ -38,6 +42,12 @@ public final class Topic {
     /// Asks the cluster for the partitions. The index in the list is the number of the partition.
     public List<NamedLog> partitions() {
         return partitions.refresh();
+    }
+
+    /// This topic as Kafka's `isolation.level=read_committed` shows it: each partition is its
+    /// [NamedLog#readCommitted].
+    public Topic readCommitted() {
+        return new Topic(name, partitions.readCommitted(), attempts);
     }
 
     /// A producer with the default settings; the caller closes it.

@@ -67,10 +67,10 @@ final class LogPlacesTest {
 
     @Test
     void itsChannelsCallThisLogAndShareWhatTheyHaveSeen() {
-        NamedChannel values = new NamedChannel(places, false);
+        NamedChannel values = new NamedChannel(places, false, false);
         channel.willRespond(GetOffsetsResponse.newBuilder().setNext(4).build());
 
-        new NamedChannel(places, true).seen().add(7);
+        new NamedChannel(places, true, false).seen().add(7);
 
         assertThat(values.seen().next()).isEqualTo(7);
         assertThat(new RemoteLog(values).offsets().next()).isEqualTo(4);

@@ -116,7 +116,7 @@ final class NamedLogTest {
 
     @Test
     void aNamedChannelOnlyBorrowsTheConnections() throws InterruptedException {
-        ManagedChannel named = new NamedChannel(places, true);
+        ManagedChannel named = new NamedChannel(places, true, false);
         assertThat(named.authority()).isEqualTo(served.address());
         assertThat(endsOf(named)).containsOnly(false);
 

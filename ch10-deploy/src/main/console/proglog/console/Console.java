@@ -117,7 +117,9 @@ public final class Console implements AutoCloseable {
                         }),
                 Consensus.Registration::close);
         Map<String, Handler> data =
-                new HashMap<>(new RecordRoutes(records, ShownRecord::of, permits).byName());
+                new HashMap<>(
+                        new RecordRoutes(records, ShownRecord::of, permits, RecordOutcomes.NONE)
+                                .byName());
         data.put("events", new EventStream(broadcaster));
         data.put("positions", new PositionsRoute(log.positions()::all, log)::read);
         data.put(

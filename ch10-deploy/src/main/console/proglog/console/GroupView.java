@@ -80,7 +80,8 @@ record GroupView(Summary group, List<Member> members, List<Offset> offsets) {
                 at.getPartition(),
                 committed,
                 range.map(OffsetRange::next).orElse(TopicList.UNKNOWN),
-                range.filter(_ -> committed >= 0)
+                topics.counted(at.getTopic(), at.getPartition())
+                        .filter(_ -> committed >= 0)
                         .map(known -> PositionsRoute.lag(committed, known))
                         .orElse(TopicList.UNKNOWN),
                 member);

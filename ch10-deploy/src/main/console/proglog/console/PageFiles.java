@@ -31,6 +31,7 @@ final class PageFiles {
                     "router",
                     "table",
                     "topics",
+                    "transactions",
                     "view");
     private static final Map<String, String> TYPES = types();
 

@@ -93,10 +93,11 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                     ? new AppendRoute(log).append(request)
                     : ConsoleRoutes.readOnly();
         }
+        RecordOutcomes outcomes = RecordOutcomes.of(replica::get);
         return name.equals("positions")
-                ? new PositionsRoute(_ -> new ConsumerOffsets(replica.get()).all(), log)
+                ? new PositionsRoute(_ -> new ConsumerOffsets(replica.get()).all(), log, outcomes)
                         .read(request)
-                : new RecordRoutes(log, NamedLogs::opened, permits)
+                : new RecordRoutes(log, NamedLogs::opened, permits, outcomes)
                         .byName()
                         .getOrDefault(
                                 name, _ -> Response.error(404, "there is nothing at this path"))

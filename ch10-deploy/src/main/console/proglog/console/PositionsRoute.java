@@ -21,6 +21,7 @@ final class PositionsRoute {
 
     private final Function<Deadline, Map<String, Long>> positions;
     private final CommitLog log;
+    private final RecordOutcomes outcomes;
 
     /// @param name the consumer's name
     /// @param position the offset of the record that it reads next
@@ -35,6 +36,14 @@ final class PositionsRoute {
     /// @param positions the saved positions by name
     /// @param log the log that the consumers read
     PositionsRoute(Function<Deadline, Map<String, Long>> positions, CommitLog log) {
+        this(positions, log, RecordOutcomes.NONE);
+    }
+
+    PositionsRoute(
+            Function<Deadline, Map<String, Long>> positions,
+            CommitLog log,
+            RecordOutcomes outcomes) {
+        this.outcomes = outcomes;
         this.positions = positions;
         this.log = log;
     }
@@ -58,7 +67,7 @@ final class PositionsRoute {
     }
 
     private Consumers consumers(Map<String, Long> saved) {
-        OffsetRange there = log.offsets(); // read afterwards: no consumer is ahead of it
+        OffsetRange there = outcomes.counted(log.offsets()); // later than the positions
         List<Position> most =
                 saved.entrySet().stream()
                         .map(one ->

@@ -29,6 +29,7 @@ final class RecordRoutes {
     private final RecordSearch search;
     private final Function<LogRecord, ShownRecord> shown;
     private final ReadPermits permits;
+    private final RecordOutcomes outcomes;
 
     /// @param first the lowest readable offset
     /// @param next one past the highest readable offset
@@ -39,14 +40,19 @@ final class RecordRoutes {
 
     /// For a log whose records are values alone.
     RecordRoutes(CommitLog log) {
-        this(log, ShownRecord::of, new ReadPermits());
+        this(log, ShownRecord::of, new ReadPermits(), RecordOutcomes.NONE);
     }
 
-    RecordRoutes(CommitLog log, Function<LogRecord, ShownRecord> shown, ReadPermits permits) {
+    RecordRoutes(
+            CommitLog log,
+            Function<LogRecord, ShownRecord> shown,
+            ReadPermits permits,
+            RecordOutcomes outcomes) {
         this.log = log;
         this.search = new RecordSearch(log, shown);
         this.shown = shown;
         this.permits = permits;
+        this.outcomes = outcomes;
     }
 
     /// The routes by the end of their paths.
@@ -83,10 +89,11 @@ final class RecordRoutes {
         return new Page(
                 offsets.first(),
                 offsets.next(),
-                found.records().stream()
-                        .map(shown)
-                        .map(record -> RecordView.of(record, SHOWN_BYTES))
-                        .toList(),
+                marked(
+                        found.records().stream()
+                                .map(shown)
+                                .map(record -> RecordView.of(record, SHOWN_BYTES))
+                                .toList()),
                 found.end(),
                 found.until());
     }
@@ -102,8 +109,13 @@ final class RecordRoutes {
                         .forEach(record ->
                                 records.add(RecordView.of(shown.apply(record), SHOWN_BYTES)));
             }
-            return records;
+            return marked(records);
         }
+    }
+
+    private List<RecordView> marked(List<RecordView> records) {
+        Map<Long, String> found = outcomes.at(records.stream().map(RecordView::offset).toList());
+        return records.stream().map(one -> one.with(found.getOrDefault(one.offset(), ""))).toList();
     }
 
     /// `/console/value?offset=<n>`: the value of a record, as it is; 204 for a null value.

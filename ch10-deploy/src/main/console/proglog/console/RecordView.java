@@ -24,6 +24,7 @@ import proglog.grpc.ShownRecord;
 /// @param isNull whether the value is null and not empty; absent otherwise
 /// @param key the start of its key, in the same way; absent if it has none
 /// @param headers the first ones, each as `name: value` or `name (null)`; absent if it has none
+/// @param outcome as in [RecordOutcomes#at]; absent if it is committed
 record RecordView(
         long offset,
         long at,
@@ -33,7 +34,8 @@ record RecordView(
         boolean isCut,
         @JsonInclude(Include.NON_DEFAULT) boolean isNull,
         @JsonInclude(Include.NON_ABSENT) Optional<String> key,
-        @JsonInclude(Include.NON_EMPTY) List<String> headers) {
+        @JsonInclude(Include.NON_EMPTY) List<String> headers,
+        @JsonInclude(Include.NON_EMPTY) String outcome) {
 
     private static final int MAX_HEADERS = 20;
     private static final int MAX_KEY_BYTES = 200; // also of a header
@@ -66,7 +68,12 @@ record RecordView(
                                         + (one.getValue().isNull()
                                                 ? " (null)"
                                                 : ": " + brief(one.getValue())))
-                        .toList());
+                        .toList(),
+                "");
+    }
+
+    RecordView with(String found) {
+        return new RecordView(offset, at, bytes, value, isText, isCut, isNull, key, headers, found);
     }
 
     private static String brief(Bytes bytes) {

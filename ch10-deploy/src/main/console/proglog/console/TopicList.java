@@ -1,5 +1,7 @@
 package proglog.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,14 +56,34 @@ record TopicList(
     record Risk(String text, List<String> partitions) {}
 
     /// @param leader empty while there is none
+    /// @param heldBy absent unless an open transaction holds the partition back
     record Partition(
-            String leader, List<ReplicaView> replicas, long first, long next, long bytes) {}
+            String leader,
+            List<ReplicaView> replicas,
+            long first,
+            long next,
+            long bytes,
+            @JsonInclude(Include.NON_ABSENT) Optional<Holding> heldBy) {}
+
+    /// @param id the transactional id; empty if the viewer may not see it
+    /// @param since in milliseconds since 1970
+    record Holding(String id, long since, long lastStable) {
+
+        static Optional<Holding> of(LogInfo log) {
+            return Optional.of(
+                            new Holding(
+                                    log.getTransactionalId(),
+                                    log.getTransactionBeginMillis(),
+                                    log.getLastStableOffset()))
+                    .filter(_ -> log.hasLastStableOffset());
+        }
+    }
 
     static TopicList of(NamedLogs logs, Viewer viewer) {
         if (!logs.topics().areSupported() || (logs.isLoaded() && !logs.isInUse())) {
             return EMPTY;
         }
-        ListLogsResponse all = logs.latest(Deadline.after(TIMEOUT));
+        ListLogsResponse all = logs.latest(Deadline.after(TIMEOUT), viewer::seesTransaction);
         SortedMap<String, List<LogInfo>> topics =
                 all.getLogsList().stream()
                         .collect(
@@ -135,7 +157,8 @@ record TopicList(
                                 ReplicaView.of(log),
                                 isKnown(log) ? log.getFirst() : UNKNOWN,
                                 isKnown(log) ? log.getNext() : UNKNOWN,
-                                log.getBytes()))
+                                log.getBytes(),
+                                Holding.of(log)))
                 .toList();
     }
 
@@ -146,6 +169,17 @@ record TopicList(
                 .map(logs -> logs.get(partition))
                 .filter(TopicList::isKnown)
                 .map(log -> new OffsetRange(log.getFirst(), log.getNext()));
+    }
+
+    /// The part of those [#offsets] that counts for a consumer's lag.
+    Optional<OffsetRange> counted(String topic, int partition) {
+        return offsets(topic, partition)
+                .map(held -> {
+                    LogInfo log = logs(topic).get(partition);
+                    return log.hasCommittedEnd()
+                            ? RecordOutcomes.upTo(log.getCommittedEnd(), held)
+                            : held;
+                });
     }
 
     private List<LogInfo> logs(String topic) {

@@ -56,6 +56,33 @@ record TopicLogs(NamedLogs logs, List<String> names) {
         return ClientInterceptors.intercept(replica, new Timeout());
     }
 
+    RecordOutcomes outcomes(int partition) {
+        return RecordOutcomes.of(() -> channel(partition));
+    }
+
+    /// `records`, each with its outcome unless it is committed.
+    List<TopicRecord> marked(List<TopicRecord> records) {
+        Map<Integer, List<Long>> offsets =
+                records.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        TopicRecord::partition,
+                                        Collectors.mapping(
+                                                TopicRecord::offset, Collectors.toList())));
+        var found =
+                each(
+                        List.copyOf(offsets.keySet()),
+                        partition ->
+                                outcomes(partition).at(offsets.getOrDefault(partition, List.of())));
+        return records.stream()
+                .map(one ->
+                        found.getOrDefault(one.partition(), Optional.empty())
+                                .map(all -> all.get(one.offset()))
+                                .map(one::with)
+                                .orElse(one))
+                .toList();
+    }
+
     /// The log of `partition`, for reading. It need not be closed.
     CommitLog reader(int partition) {
         return logs.local(names.get(partition)).orElseGet(() -> new RemoteLog(channel(partition)));

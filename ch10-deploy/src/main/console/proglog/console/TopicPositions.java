@@ -43,7 +43,7 @@ record TopicPositions(List<Total> consumers, boolean isPartial) {
 
     private static List<Total> read(TopicLogs topic, int partition) {
         Map<String, Long> saved = new ConsumerOffsets(topic.channel(partition)).all();
-        OffsetRange offsets = topic.reader(partition).offsets();
+        OffsetRange offsets = topic.outcomes(partition).counted(topic.reader(partition).offsets());
         return saved.entrySet().stream()
                 .filter(one -> !one.getKey().startsWith(GROUP_PREFIX))
                 .map(one -> new Total(one.getKey(), 1, PositionsRoute.lag(one.getValue(), offsets)))

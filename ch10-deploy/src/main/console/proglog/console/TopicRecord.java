@@ -1,5 +1,7 @@
 package proglog.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import proglog.grpc.ShownRecord;
 ///
 /// @param at its append time, in milliseconds since 1970
 /// @param headers the first of its `headerCount` headers
+/// @param outcome as in [RecordOutcomes#at]; absent if it is committed
 record TopicRecord(
         int partition,
         long offset,
@@ -17,7 +20,8 @@ record TopicRecord(
         Field key,
         Field value,
         List<Header> headers,
-        int headerCount) {
+        int headerCount,
+        @JsonInclude(Include.NON_EMPTY) String outcome) {
 
     private static final int BRIEF_BYTES = 256;
     private static final int BRIEF_HEADERS = 5;
@@ -72,6 +76,11 @@ record TopicRecord(
                                         Field.of(Bytes.utf8(one.getKey()), BRIEF_BYTES),
                                         Field.of(one.getValue(), bytes)))
                         .toList(),
-                shown.headers().size());
+                shown.headers().size(),
+                "");
+    }
+
+    TopicRecord with(String found) {
+        return new TopicRecord(partition, offset, at, key, value, headers, headerCount, found);
     }
 }

@@ -130,8 +130,13 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private Response search(TopicLogs topic, TopicQuery query) {
         try (ReadPermits.Permit _ = permits.acquire()) {
             List<Integer> partitions = query.partition().map(List::of).orElseGet(topic::numbers);
+            var page = new TopicSearch(query).find(topic.readers(partitions), SEARCH_TIME);
             return ConsoleJson.response(
-                    new TopicSearch(query).find(topic.readers(partitions), SEARCH_TIME));
+                    new TopicSearch.Page(
+                            topic.marked(page.records()),
+                            page.cursor(),
+                            page.reached(),
+                            page.unavailable()));
         }
     }
 
@@ -144,10 +149,9 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         }
         try (ReadPermits.Permit _ = permits.acquire()) {
             LogRecord found = topic.read(partition, Long.parseLong(offset));
+            TopicRecord record = TopicRecord.detailed(partition, NamedLogs.opened(found));
             return ConsoleJson.response(
-                    new Detailed(
-                            TopicRecord.detailed(partition, NamedLogs.opened(found)),
-                            timestamp(found)));
+                    new Detailed(topic.marked(List.of(record)).getFirst(), timestamp(found)));
         } catch (OffsetOutOfRangeException outside) {
             return Response.error(
                     404,

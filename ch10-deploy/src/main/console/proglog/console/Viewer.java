@@ -1,6 +1,8 @@
 package proglog.console;
 
+import java.util.function.Predicate;
 import proglog.http.Request;
+import proglog.named.ClusterAcl;
 import proglog.named.Topics;
 import proglog.security.Action;
 import proglog.security.Authorizer;
@@ -14,9 +16,16 @@ record Viewer(Request request, Authorizer rules) {
         return may(Topics.object(name), Action.CONSUME);
     }
 
-    // The gate admits a request without a certificate only from a trusted user of this machine.
     boolean may(String object, Action action) {
-        return request.caller().certificate().flatMap(Subject::of).stream()
-                .allMatch(subject -> rules.permits(subject, object, action));
+        return passes(subject -> rules.permits(subject, object, action));
+    }
+
+    boolean seesTransaction(String id) {
+        return passes(subject -> ClusterAcl.of(rules).seesTransaction(subject, id));
+    }
+
+    // The gate admits a request without a certificate only from a trusted user of this machine.
+    private boolean passes(Predicate<Subject> check) {
+        return request.caller().certificate().flatMap(Subject::of).stream().allMatch(check);
     }
 }

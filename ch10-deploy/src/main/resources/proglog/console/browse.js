@@ -4,10 +4,11 @@ import { badge, box, button, changed, choice, counted, element, figures, get, go
 import { grid, numbers } from './table.js';
 import { layOut } from './layout.js';
 import { isHeld } from './records.js';
+import { mark } from './transactions.js';
 
 /** @typedef {import('./view.js').View} View */
 /** @typedef {{kind: 'null' | 'text' | 'binary', text: string, bytes: number, isCut: boolean}} Field */
-/** @typedef {{partition: number, offset: number, at: number, key: Field, value: Field, headers: {name: Field, value: Field}[], headerCount: number}} TopicRecord */
+/** @typedef {{partition: number, offset: number, at: number, key: Field, value: Field, headers: {name: Field, value: Field}[], headerCount: number, outcome?: string}} TopicRecord */
 /** @typedef {{records: TopicRecord[], cursor: string, reached: number, unavailable: number[]}} Page */
 
 const COUNT = '50'; // records on a page, unless the URL says otherwise
@@ -38,7 +39,7 @@ const columns = (topic) => [
   numbers('partition', 'partition'),
   numbers('offset', 'offset', (one) => link(url(['topics', topic, 'records', one.partition, one.offset]), whole.format(one.offset))),
   { name: 'key', cell: (one) => shown(one.key) },
-  { name: 'value', cell: shownValue },
+  { name: 'value', cell: (one) => element('span', {}, ...mark(one), shownValue(one)) },
   { name: 'headers', cell: (one) => element('span', {}, ...one.headers.flatMap(({ name, value }, i) => [i ? ', ' : '', shown(name), '=', shown(value)])) },
   numbers('size', 'bytes', (one) => size(one.key.bytes + one.value.bytes)),
 ];
@@ -151,6 +152,7 @@ export function recordView({ root, signal }, topic, partition, offset) {
       key: size(record.key.bytes),
       value: size(value.length),
       headers: whole.format(record.headerCount),
+      ...(record.outcome ? { transaction: mark(record)[0] } : {}),
     });
     const isSearchable = record.key.kind === 'text' && record.key.bytes > 0 && record.key.bytes <= 250;
     card('Key', isSearchable ? link(url(['topics', topic], { key: record.key.text }), 'Search for this key', 'small') : '', shown(record.key));

@@ -48,7 +48,8 @@ async function tail(log) {
   const newest = Number($('tail').firstElementChild?.dataset.offset ?? -1);
   const isEmpty = log.next === log.first;
   text($('range'), isEmpty ? `none yet in ${log.name}` : `${whole.format(log.first)} to ${whole.format(log.next - 1)} of ${log.name}`);
-  if (isEmpty || !log.leader || newest === log.next - 1 || (newest >= 0 && isHeld($('tail')))) return;
+  const isDecided = !$('tail').querySelector('.badge:not(.bad)');
+  if (isEmpty || !log.leader || (newest === log.next - 1 && isDecided) || (newest >= 0 && isHeld($('tail')))) return;
   const records = await (await ask(route('latest'))).json();
   if (chosen === log.name) $('tail').replaceChildren(...records.map(item));
 }

@@ -1,6 +1,7 @@
 // Records in lists, and one of them in full.
 import { $, ask, bytes, clock, dayAndClock, make, report, route, save, size, text, whole } from './page.js';
 import { layOut } from './layout.js';
+import { mark } from './transactions.js';
 
 const shown = new WeakMap(); // the record of each list item
 
@@ -13,6 +14,7 @@ export function item(one) {
   const value = make('code', one.isText ? '' : 'hex', one.value + (one.isCut ? ' …' : ''));
   if (one.bytes === 0) value.append(make('em', '', one.isNull ? 'null' : 'empty'));
   if (one.key !== undefined) value.prepend(one.key ? make('b', 'key', one.key) : make('em', 'key', 'empty key'));
+  value.prepend(...mark(one));
   const [count, unit] = bytes(one.bytes);
   entry.append(offset, value, make('span', 'quiet', `${count} ${unit} · ${clock(one.at)}`));
   shown.set(entry, one);

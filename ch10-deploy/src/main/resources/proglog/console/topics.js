@@ -5,6 +5,7 @@ import { numbers, table } from './table.js';
 import { recordsTab, topicPath } from './browse.js';
 import { consumersTab } from './groups.js';
 import { produceTab } from './produce.js';
+import { heldBack } from './transactions.js';
 
 /** @typedef {import('./view.js').View} View */
 /** @typedef {{name: string, partitions: number, records: number, appended: number, bytes: number, isCompacted: boolean, leaderless: number, underReplicated: number, atRisk?: number}} Topic */
@@ -99,7 +100,7 @@ export function topicView(view, name, tab) {
       'cleanup policy': details.settings.find((one) => one.name === 'cleanup.policy')?.value ?? 'delete',
       replicas: health(topic),
     });
-    warn((details.risks ?? []).map(riskText));
+    warn([...(details.risks ?? []).map(riskText), ...heldBack(details.partitions)]);
     if (!refresh) {
       const links = Object.keys(TABS).map((one) => element('a', { href: url(['topics', name, one]), ariaCurrent: one === tab ? 'page' : null }, one));
       view.root.append(element('nav', { className: 'tabs', ariaLabel: 'Views of this topic' }, ...links));
@@ -121,12 +122,13 @@ function partitionsTab(view, topic) {
       { name: 'leader', value: (one) => one.leader, cell: (one) => one.leader || badge('none', 'bad') },
       { name: 'replicas', cell: (one) => box('badges', ...one.replicas.map(replica)) },
       numbers('start offset', 'first'),
+      numbers('last stable offset', 'stable'),
       numbers('end offset', 'next'),
       numbers('records', 'records', (one) => records(one.records, topic.isCompacted)),
       numbers('size', 'bytes', (one) => (one.next < 0 ? '–' : size(one.bytes))),
     ],
   });
-  return (details) => fill(details.partitions.map((one, number) => ({ ...one, number, records: one.next < 0 ? -1 : one.next - one.first })));
+  return (details) => fill(details.partitions.map((one, number) => ({ ...one, number, stable: one.heldBy?.lastStable ?? one.next, records: one.next < 0 ? -1 : one.next - one.first })));
 }
 
 /** A size or a duration in a unit that people read. @type {(setting: {name: string, value: string}) => string} */

@@ -21,6 +21,8 @@ import proglog.observability.AdminServer;
 record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
 
     private static final String LOGS = "/logs/";
+    // Not a parameter, which an earlier version would ignore.
+    private static final String COMMITTED = "/read_committed";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     void addTo(AdminServer admin) {
@@ -61,12 +63,15 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
             return Response.error(404, "there is no such log; see proglog log list");
         }
         String path = parts.length == 1 ? "/" : "/" + parts[1];
-        try (CommitLog log = new RemoteLog(replica.get())) {
+        boolean readsCommitted = path.startsWith(COMMITTED + "/records/");
+        try (CommitLog log =
+                new RemoteLog(
+                        readsCommitted ? NamedLogs.readCommitted(replica.get()) : replica.get())) {
             return respond(
                     NamedLogs.plain(log),
                     new Request(
                             request.method(),
-                            path,
+                            readsCommitted ? path.substring(COMMITTED.length()) : path,
                             request.query(),
                             request.headers(),
                             request.body(),

@@ -29,7 +29,11 @@ final class RecordViewsTest {
 
     private Response get(String route, Map<String, List<String>> query) {
         return Objects.requireNonNull(
-                        new RecordRoutes(log, NamedLogs::opened, new ReadPermits())
+                        new RecordRoutes(
+                                        log,
+                                        NamedLogs::opened,
+                                        new ReadPermits(),
+                                        RecordOutcomes.NONE)
                                 .byName()
                                 .get(route))
                 .handle(new Request("GET", "/console/" + route, query, Bytes.EMPTY));
@@ -66,7 +70,7 @@ final class RecordViewsTest {
         var cut = new TopicRecord.Field("text", most, 257, true);
 
         assertThat(TopicRecord.brief(3, record))
-                .isEqualTo(new TopicRecord(3, 0, 7, none, cut, List.of(header), 1));
+                .isEqualTo(new TopicRecord(3, 0, 7, none, cut, List.of(header), 1, ""));
         assertThat(TopicRecord.detailed(3, record).value().text()).isEqualTo(most + "!");
     }
 

@@ -63,8 +63,13 @@ final class TopicListTest {
         assertThat(topics.details("u"))
                 .containsExactly(
                         new TopicList.Partition(
-                                "a", List.of(new ReplicaView("a", "", 0)), 2, 10, 100),
-                        new TopicList.Partition("", List.of(), -1, -1, 0));
+                                "a",
+                                List.of(new ReplicaView("a", "", 0)),
+                                2,
+                                10,
+                                100,
+                                Optional.empty()),
+                        new TopicList.Partition("", List.of(), -1, -1, 0, Optional.empty()));
     }
 
     @Test

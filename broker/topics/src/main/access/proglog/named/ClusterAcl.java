@@ -90,6 +90,11 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 .stream().anyMatch(one -> file.permits(subject, one.object(name), one.action()));
     }
 
+    /// Whether `subject` may see the transactional id `id`, as on Kafka's port.
+    public boolean seesTransaction(Subject subject, String id) {
+        return allows(subject, Resource.RESOURCE_TRANSACTIONAL_ID, id, OPERATION_DESCRIBE);
+    }
+
     /// What the file allows, or what it denies, as Kafka's operations.
     public List<RuleEntry> ofFile(boolean isAllowed) {
         return entries().stream()

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.Retention;
@@ -18,10 +19,20 @@ import proglog.named.v1.Recovery;
 /// Describes partitions for people, by one round of reports. Immutable.
 ///
 /// @param responses by the name of the node
-record Descriptions(Map<String, NodeStatuses.Response> responses) {
+/// @param seesId whether the reader may see a transactional id
+record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<String> seesId) {
+
+    /// For a reader that sees no transactional id.
+    Descriptions(Map<String, NodeStatuses.Response> responses) {
+        this(responses, _ -> false);
+    }
 
     static Descriptions ask(NodeStatuses reports) {
         return new Descriptions(reports.askAllThatAreUp());
+    }
+
+    Descriptions shownTo(Predicate<String> reader) {
+        return new Descriptions(responses, reader);
     }
 
     /// The report of `node`; empty if it is down.
@@ -58,6 +69,7 @@ record Descriptions(Map<String, NodeStatuses.Response> responses) {
             info.setRecoveredEnd(recovery.getEnd());
         }
         long term = -1;
+        CopyReport latest = CopyReport.getDefaultInstance();
         for (CopyState replica :
                 partition.getCopiesList().stream()
                         .sorted(Comparator.comparing(CopyState::getNode))
@@ -71,13 +83,16 @@ record Descriptions(Map<String, NodeStatuses.Response> responses) {
             if (report.getLeads() && report.getTerm() > term) {
                 term = report.getTerm();
                 info.setLeader(replica.getNode());
+                latest = report;
             }
             if (report.getIsOpen() && report.getNext() >= info.getNext()) {
                 info.setFirst(report.getFirst())
                         .setNext(report.getNext())
                         .setBytes(report.getBytes());
+                latest = latest.getLeads() ? latest : report;
             }
         }
+        TransactionReports.describe(latest, seesId, info);
         return info.build();
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import proglog.BackgroundThread;
 import proglog.CommitLog;
@@ -163,13 +164,23 @@ public final class NamedLogs implements AutoCloseable {
                 PartitionMetrics.show(telemetry.meter(), started, topics(), defaultLog),
                 BatchCallback::close);
         return new LogsService(
-                started, call -> new Administration(started, rules, positions, call));
+                started,
+                call ->
+                        new Administration(
+                                started,
+                                rules,
+                                ClusterAcl.of(rules)::seesTransaction,
+                                positions,
+                                call));
     }
 
     private void startTransactions(Routes started, PeerNetwork nodes) {
         Topics all = new Topics(started, access);
         topics = Optional.of(all);
         nodes.serve(all.transactionCalls());
+        parts.add(
+                TransactionMetrics.show(started.node().telemetry().meter(), started),
+                BatchCallback::close);
         TransactionWatch watch = new TransactionWatch(started, all.transactionCalls());
         parts.add(
                 BackgroundThread.repeat("logs-transactions", TransactionWatch.TICK, watch::tick),
@@ -267,10 +278,17 @@ public final class NamedLogs implements AutoCloseable {
 
     /// Lists all partitions. Without a majority, returns the latest known list, marked as stale.
     public ListLogsResponse latest(Deadline deadline) {
+        return latest(deadline, _ -> false);
+    }
+
+    /// The same, with the transactional ids that the caller may see.
+    public ListLogsResponse latest(Deadline deadline, Predicate<String> seesId) {
         Routes.Known known = routes().latest(deadline);
         return ListLogsResponse.newBuilder()
                 .addAllLogs(
-                        Descriptions.ask(routes().node().reports()).of(known.partitions().values()))
+                        Descriptions.ask(routes().node().reports())
+                                .shownTo(seesId)
+                                .of(known.partitions().values()))
                 .setIsStale(known.isStale())
                 .build();
     }
@@ -288,6 +306,11 @@ public final class NamedLogs implements AutoCloseable {
                 .or(() ->
                         Optional.ofNullable(node.editor().current(deadline).getLogsMap().get(name)))
                 .map(partition -> to(partition, values.group(partition)));
+    }
+
+    /// A [#channel] on which `log.v1.Log` reads only the committed records of `replica`.
+    public static Channel readCommitted(Channel replica) {
+        return IsolationServices.committed(replica);
     }
 
     /// A page of the consumer groups, for a caller that `permits` allows an action on an object of

@@ -7,6 +7,7 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
@@ -137,7 +138,7 @@ final class PartitionMetrics {
                 .formatsOfAll()
                 .forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
         measureDifferences(node);
-        measureConsumers(DEFAULT_LOG, defaultLog);
+        measureConsumers(DEFAULT_LOG, defaultLog, held -> held);
         if (!routes.reconciler().isCurrent()) {
             return;
         }
@@ -177,7 +178,7 @@ final class PartitionMetrics {
         partition.getCopiesList().stream()
                 .flatMap(replica ->
                         routes.node().reports().open(partition, replica.getNode()).stream())
-                .mapToLong(CopyReport::getNext)
+                .mapToLong(one -> one.hasCommittedEnd() ? one.getCommittedEnd() : one.getNext())
                 .max()
                 .ifPresent(end ->
                         record(
@@ -207,17 +208,23 @@ final class PartitionMetrics {
                                         .reduce(0L, Math::max),
                                 name);
                     }
-                    measureConsumers(partition.getName(), replica.log());
+                    measureConsumers(
+                            partition.getName(),
+                            replica.log(),
+                            held ->
+                                    TransactionReports.counted(
+                                            replica.partition().transactions(), held));
                 });
     }
 
     // Only on the leader, so that each consumer has one series.
-    private void measureConsumers(String name, ReplicatedLog log) {
+    private void measureConsumers(
+            String name, ReplicatedLog log, UnaryOperator<OffsetRange> counted) {
         if (!log.consensus().leadership().isSelf()) {
             return;
         }
         try {
-            record(name, log.positions().applied(), log.offsets());
+            record(name, log.positions().applied(), counted.apply(log.offsets()));
         } catch (CommitLogException _) {
             // the replica is closed
         }

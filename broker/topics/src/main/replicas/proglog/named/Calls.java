@@ -17,9 +17,18 @@ import proglog.named.v1.LogState;
 ///
 /// @param name of the partition; empty if the call names none
 /// @param id of the partition, in hexadecimal; empty if any partition of that name will do
-record Calls(String name, Optional<String> id, Values values) {
+record Calls(String name, Optional<String> id, Values values, Isolation isolation) {
+
+    /// Which records a read may return.
+    enum Isolation {
+        READ_UNCOMMITTED,
+        READ_COMMITTED,
+        /// The call has both headers, so a node of an earlier version would read uncommitted.
+        AMBIGUOUS
+    }
 
     private static final Metadata.Key<String> NAME = key("proglog-log");
+    private static final Metadata.Key<String> COMMITTED = key("proglog-read-committed");
     private static final Metadata.Key<String> ID = key("proglog-log-of-id");
     private static final Metadata.Key<String> ENVELOPES = key("proglog-envelopes");
 
@@ -28,15 +37,24 @@ record Calls(String name, Optional<String> id, Values values) {
     }
 
     static Calls of(Metadata headers) {
+        Optional<String> name = Optional.ofNullable(headers.get(NAME));
+        Optional<String> committed = Optional.ofNullable(headers.get(COMMITTED));
         return new Calls(
-                Optional.ofNullable(headers.get(NAME)).orElse(""),
+                name.or(() -> committed).orElse(""),
                 Optional.ofNullable(headers.get(ID)),
-                "true".equals(headers.get(ENVELOPES)) ? Values.ENVELOPES : Values.PLAIN);
+                "true".equals(headers.get(ENVELOPES)) ? Values.ENVELOPES : Values.PLAIN,
+                committed
+                        .map(_ -> name.isEmpty() ? Isolation.READ_COMMITTED : Isolation.AMBIGUOUS)
+                        .orElse(Isolation.READ_UNCOMMITTED));
     }
 
     void requireName() {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the call names no log in its metadata proglog-log");
+        }
+        if (isolation == Isolation.AMBIGUOUS) {
+            throw new IllegalArgumentException(
+                    "name the log in proglog-read-committed, and leave proglog-log out");
         }
         PartitionNames.require(name);
     }

@@ -23,7 +23,9 @@ import proglog.v1.ConsumeResponse;
 /// if its request accepts gaps.
 ///
 /// @param mayLackTombstones as in [Replica#mayLackTombstones]
-record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones) implements ServerInterceptor {
+/// @param allAcceptGaps whether no released client can make these calls
+record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones, boolean allAcceptGaps)
+        implements ServerInterceptor {
 
     private static final long ANY = -1;
 
@@ -51,6 +53,7 @@ record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones) implements Ser
             @Override
             public void onMessage(Q message) {
                 if (message instanceof ConsumeRequest request
+                        && !allAcceptGaps
                         && !request.getAcceptsGaps()
                         && !request.hasFromTimeUnixNanos()) {
                     expected.set(request.getOffset());

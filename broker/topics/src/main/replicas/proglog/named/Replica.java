@@ -3,6 +3,7 @@ package proglog.named;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,14 +154,14 @@ final class Replica implements AutoCloseable {
 
     private void serve(Values values, PositionsService positions, PeerNetwork group) {
         CommitLog records = log.forClients(new EnvelopedLog(partition, values));
+        CommitLog committed = new CommittedLog(records, partition);
         Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
         for (BindableService service :
                 List.<BindableService>of(
                         new ReplicaService(partition, values),
-                        () ->
-                                ServerInterceptors.intercept(
-                                        new LogService(records),
-                                        new GapGuard(log, this::mayLackTombstones)),
+                        () -> guarded(records, false),
+                        () -> IsolationServices.committed(guarded(committed, true)),
+                        new IsolationServices(partition.transactions()),
                         positions)) {
             group.serve(service);
             service.bindService()
@@ -169,6 +170,11 @@ final class Replica implements AutoCloseable {
                             byName.put(method.getMethodDescriptor().getFullMethodName(), method));
         }
         methods.put(values, byName);
+    }
+
+    private ServerServiceDefinition guarded(CommitLog records, boolean hasGaps) {
+        return ServerInterceptors.intercept(
+                new LogService(records), new GapGuard(log, this::mayLackTombstones, hasGaps));
     }
 
     /// What serves the method with this full name.
@@ -293,8 +299,10 @@ final class Replica implements AutoCloseable {
                         .setIsOrphaned(controller.isOrphaned())
                         .setIsBehind(!controller.catchUp().isInSync())
                         .setProblem(log.consensus().obstacle().orElse(""));
+        partition.transactions().committedEnd().ifPresent(report::setCommittedEnd);
         try {
             if (isDetailed) {
+                TransactionReports.report(partition.transactions(), report);
                 OffsetRange offsets = log.offsets();
                 report.setFirst(offsets.first())
                         .setNext(offsets.next())

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
@@ -47,14 +48,21 @@ final class Administration extends LogsGrpc.LogsImplBase {
     private final ReplicaContext node;
     private final TopicChanges changes;
     private final Authorizer rules;
+    private final BiPredicate<Subject, String> seesId; // of a transaction
     private final DefaultLogService defaultLog;
     private final Calls call;
 
-    Administration(Routes routes, Authorizer rules, DefaultLogService defaultLog, Calls call) {
+    Administration(
+            Routes routes,
+            Authorizer rules,
+            BiPredicate<Subject, String> seesId,
+            DefaultLogService defaultLog,
+            Calls call) {
         this.routes = routes;
         this.node = routes.node();
         this.changes = new TopicChanges(routes);
         this.rules = rules;
+        this.seesId = seesId;
         this.defaultLog = defaultLog;
         this.call = call;
     }
@@ -228,7 +236,12 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private LogInfo described(LogState partition) {
-        return Descriptions.ask(node.reports()).of(partition);
+        return descriptions().of(partition);
+    }
+
+    private Descriptions descriptions() {
+        Subject caller = Subject.current().orElse(PLAINTEXT);
+        return Descriptions.ask(node.reports()).shownTo(id -> seesId.test(caller, id));
     }
 
     @Override
@@ -246,7 +259,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     Map<String, LogState> all = known.partitions();
                     Subject caller = Subject.current().orElse(PLAINTEXT);
                     List<LogInfo> shown =
-                            Descriptions.ask(node.reports()).of(all.values()).stream()
+                            descriptions().of(all.values()).stream()
                                     .filter(partition ->
                                             CallerPermissions.SEEING.stream()
                                                     .anyMatch(action ->

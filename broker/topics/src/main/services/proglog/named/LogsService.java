@@ -70,6 +70,8 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
     private static final Set<String> FOR_THE_LEADER =
             Set.of("ProduceStream", "SavePosition", "DeletePosition", "TrimLog");
 
+    private static final Set<String> READS = Set.of("Consume", "ConsumeStream", "GetOffsets");
+
     private static final Set<String> FOR_EVERY_CLIENT =
             Set.of(
                     LogsGrpc.getListLogsMethod().getFullMethodName(),
@@ -149,7 +151,9 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
             return (ServerCallHandler<Q, A>) Objects.requireNonNull(found).getServerCallHandler();
         }
         LogState partition = routes.partition(call, LogService.deadline());
-        String there = service.get() + "/" + name;
+        boolean readsCommitted =
+                call.isolation() == Calls.Isolation.READ_COMMITTED && READS.contains(name);
+        String there = (readsCommitted ? IsolationServices.COMMITTED : service.get()) + "/" + name;
         boolean isElsewhere =
                 FOR_THE_LEADER.contains(name)
                         && routes.leader(partition)

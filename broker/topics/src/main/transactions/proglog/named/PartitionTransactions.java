@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import proglog.CorruptLogException;
@@ -54,9 +55,17 @@ public final class PartitionTransactions {
     private final SequencedMap<Long, Marker> ended = new LinkedHashMap<>(); // the oldest first
     private OffsetRanges aborted = new OffsetRanges();
     private long end; // of the applied records
+    private long uncommittedTail; // the number of aborted or undecided records at the end
     private long trimmed;
     private long forgotten; // the aborted records below it are trimmed or compacted away
     private volatile long stable; // read without the lock
+
+    /// What has become of a record. One outside of any transaction is committed.
+    enum Outcome {
+        COMMITTED,
+        ABORTED,
+        UNDECIDED
+    }
 
     private record Open(Marker begin, OffsetRanges offsets) {
 
@@ -111,6 +120,38 @@ public final class PartitionTransactions {
             throw new LogUnavailableException("the replica has not applied offset " + offset);
         }
         return aborted.at(offset).isPresent();
+    }
+
+    synchronized Outcome outcome(long offset) {
+        if (offset >= end
+                || open.values().stream().anyMatch(one -> one.offsets().at(offset).isPresent())) {
+            return Outcome.UNDECIDED;
+        }
+        return aborted.at(offset).isPresent() ? Outcome.ABORTED : Outcome.COMMITTED;
+    }
+
+    synchronized boolean isTrimmed(long offset) {
+        return offset < trimmed;
+    }
+
+    synchronized boolean hasApplied(OffsetRange held) {
+        return end >= held.next();
+    }
+
+    /// The offsets `held`, up to the last committed record below the last stable offset.
+    synchronized OffsetRange readable(OffsetRange held) {
+        return new OffsetRange(
+                held.first(), Math.max(held.first(), cleanableEnd(stableOffset(held))));
+    }
+
+    /// The offset after the last committed record, if aborted or undecided records follow it.
+    synchronized OptionalLong committedEnd() {
+        return uncommittedTail == 0 ? OptionalLong.empty() : OptionalLong.of(end - uncommittedTail);
+    }
+
+    /// The number of offsets from the last stable offset to the end.
+    synchronized long unstable() {
+        return Math.max(0, end - Math.max(stable, trimmed));
     }
 
     /// The open transactions, each with the first run of its records. The first one holds the last
@@ -207,6 +248,10 @@ public final class PartitionTransactions {
         for (int i = 0; !commits && i < transaction.offsets().size(); i++) {
             aborted.add(transaction.offsets().get(i));
         }
+        if (commits && transaction.offsets().size() > 0) {
+            long after = transaction.offsets().get(transaction.offsets().size() - 1).next();
+            uncommittedTail = Math.min(uncommittedTail, end - after);
+        }
         publish();
     }
 
@@ -231,6 +276,7 @@ public final class PartitionTransactions {
             find(producer.get()).map(Open::offsets).orElse(aborted).add(offsets);
         }
         end = offsets.next();
+        uncommittedTail = producer.isPresent() ? uncommittedTail + offsets.size() : 0;
         if (stable == offsets.first() && producer.isEmpty()) {
             stable = end;
         } else {
@@ -261,6 +307,7 @@ public final class PartitionTransactions {
                 PartitionTransactionsState.newBuilder()
                         .addAllEnded(ended.values())
                         .addAllAborted(aborted.bounds())
+                        .setUncommittedTail(uncommittedTail)
                         .setForgotten(forgotten);
         open.values().forEach(one -> state.addOpen(one.encode(Integer.MAX_VALUE)));
         return state.build().toByteArray();
@@ -279,6 +326,7 @@ public final class PartitionTransactions {
         state.getEndedList().forEach(marker -> ended.put(marker.getProducer().getId(), marker));
         aborted = new OffsetRanges(state.getAbortedList());
         forgotten = state.getForgotten();
+        uncommittedTail = state.getUncommittedTail();
     }
 
     /// Sees the offset after the last record of the restored snapshot.

@@ -3,6 +3,7 @@ package proglog.named;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +42,16 @@ final class MatchedTextsTest {
     }
 
     @Test
+    void aCallWithoutANameHasItsReleasedText() {
+        assertThat(catchThrowable(Calls.of(new Metadata())::requireName))
+                .hasMessageContaining("names no log");
+    }
+
+    @Test
     void aCallToADeletedPartitionEndsWithItsReleasedText() {
-        Calls call = new Calls("orders", Optional.of("1"), Values.PLAIN);
+        Calls call =
+                new Calls(
+                        "orders", Optional.of("1"), Values.PLAIN, Calls.Isolation.READ_UNCOMMITTED);
 
         Status status = Status.fromThrowable(catchThrowable(() -> call.require(Map.of())));
 

@@ -24,10 +24,4 @@ record SelectedLog(Optional<String> name, ClusterConnection connection) {
     OffsetRange offsets() {
         return connection.offsets();
     }
-
-    /// How far `position` is behind the end. As in Kafka, this counts offsets, also those whose
-    /// records compaction has removed.
-    static long lag(long position, OffsetRange there) {
-        return there.next() - Math.clamp(position, there.first(), there.next());
-    }
 }

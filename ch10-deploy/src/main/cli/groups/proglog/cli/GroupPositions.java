@@ -36,9 +36,11 @@ final class GroupPositions {
                     .forEach((name, position) -> {
                         if (name.startsWith(PREFIX)) {
                             long lag =
-                                    SelectedLog.lag(
-                                            position,
-                                            new OffsetRange(log.getFirst(), log.getNext()));
+                                    Lags.in(List.of(log))
+                                            .of(
+                                                    Optional.of(log.getName()),
+                                                    position,
+                                                    new OffsetRange(log.getFirst(), log.getNext()));
                             rows.add(
                                     List.of(
                                             name.substring(PREFIX.length()),

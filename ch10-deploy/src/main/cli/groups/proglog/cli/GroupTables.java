@@ -19,8 +19,10 @@ import proglog.logs.v1.LogInfo;
 final class GroupTables {
 
     private final Map<String, LogInfo> logs = new HashMap<>();
+    private final Lags ends;
 
     GroupTables(List<LogInfo> shown) {
+        ends = Lags.in(shown);
         shown.forEach(log -> logs.put(log.getName(), log));
     }
 
@@ -127,7 +129,10 @@ final class GroupTables {
         for (GroupInfo.Partition partition : partitions) {
             Long position = committed.get(partition.getLog());
             if (position != null) {
-                lags.add(range(partition).map(there -> SelectedLog.lag(position, there)));
+                lags.add(
+                        range(partition)
+                                .map(there ->
+                                        ends.of(Optional.of(partition.getLog()), position, there)));
             }
         }
         if (lags.contains(Optional.<Long>empty())) {

@@ -220,6 +220,7 @@ final class GroupsCommand extends ClientCommand {
         requireNoMembers(group);
         Map<String, Long> before = GroupTables.committed(group);
         Table table = new Table("log", "previous", "position", "lag");
+        Lags lags = Lags.beside(selected.getFirst());
         for (var move :
                 new PositionReset(
                                 GroupPositions.PREFIX + group.getName(),
@@ -232,7 +233,8 @@ final class GroupsCommand extends ClientCommand {
                             log,
                             Objects.toString(before.get(log), "-"),
                             String.valueOf(move.position()),
-                            String.valueOf(SelectedLog.lag(move.position(), move.there()))));
+                            String.valueOf(
+                                    lags.of(move.log().name(), move.position(), move.there()))));
         }
         table.print(out());
     }

@@ -164,6 +164,7 @@ final class PositionsCommand extends ClientCommand {
 
     private void print(Set<String> consumers, List<Saved> all) {
         boolean isTopic = server.topic().isPresent();
+        Lags lags = Lags.beside(all.getFirst().log());
         Table table =
                 isTopic
                         ? new Table("consumer", "partition", "position", "lag")
@@ -172,7 +173,7 @@ final class PositionsCommand extends ClientCommand {
             for (int partition = 0; partition < all.size(); partition++) {
                 Saved saved = all.get(partition);
                 String position = Objects.toString(saved.positions().get(consumer), "-");
-                String lag = lag(consumer, saved);
+                String lag = lag(consumer, saved, lags);
                 table.add(
                         isTopic
                                 ? List.of(consumer, String.valueOf(partition), position, lag)
@@ -185,13 +186,15 @@ final class PositionsCommand extends ClientCommand {
 
     // Without a position, a consumer starts at the first record, and a group where its members
     // choose.
-    private static String lag(String consumer, Saved saved) {
+    private static String lag(String consumer, Saved saved, Lags lags) {
         return consumer.startsWith(GroupPositions.PREFIX)
                         && !saved.positions().containsKey(consumer)
                 ? "-"
                 : String.valueOf(
-                        SelectedLog.lag(
-                                saved.positions().getOrDefault(consumer, 0L), saved.there()));
+                        lags.of(
+                                saved.log().name(),
+                                saved.positions().getOrDefault(consumer, 0L),
+                                saved.there()));
     }
 
     private void warnIfLost(String consumer, Saved saved) {

@@ -41,10 +41,13 @@ final class TopicPrinter {
         this.options = options;
     }
 
-    void print(OutputStream out) throws IOException, InterruptedException {
+    void print(boolean readsCommitted, OutputStream out) throws IOException, InterruptedException {
+        Topic view = readsCommitted ? topic.readCommitted() : topic;
         ConsumeOptions.Output output = options.output(out);
         try (TopicConsumer consumer =
-                name.isPresent() ? topic.consumer(name.get()) : topic.consumer(starts())) {
+                name.isPresent()
+                        ? view.consumer(name.get())
+                        : view.consumer(starts(readsCommitted))) {
             requireReadable(consumer.positions());
             if (!options.follows()) {
                 consumer.stopAtEnd();
@@ -60,15 +63,19 @@ final class TopicPrinter {
         }
     }
 
-    private List<Long> starts() throws InterruptedException {
+    private List<Long> starts(boolean readsCommitted) throws InterruptedException {
         List<Long> starts = new ArrayList<>();
         long longest = 0;
         for (NamedLog partition : topic.partitions()) {
+            NamedLog view = readsCommitted ? partition.readCommitted() : partition;
             Proglog log = partition.envelopes();
             OffsetRange there = partition.offsets();
             starts.add(
                     options.lastRecords().isPresent()
-                            ? Tail.start(log::consumer, there, options.lastRecords().get())
+                            ? Tail.start(
+                                    view.envelopes()::consumer,
+                                    view.offsets(),
+                                    options.lastRecords().get())
                             : options.start(log.log()).orElse(there.first()));
             longest = Math.max(longest, there.next());
         }

@@ -171,6 +171,7 @@ abstract class TopicViewCommand extends ClientCommand {
                 topics.get(i).facts().print(out);
                 out.println();
                 TopicView.partitions(topics.subList(i, i + 1)).print(out);
+                OpenTransactions.print(topics.get(i), out);
             }
         }
 

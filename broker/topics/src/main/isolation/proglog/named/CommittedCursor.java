@@ -1,0 +1,116 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import proglog.CommitLog;
+import proglog.CommitLogException;
+import proglog.LogCursor;
+import proglog.LogRecord;
+import proglog.OffsetRange;
+import proglog.consensus.Consensus;
+
+/// A cursor of a [CommittedLog]. It reads a record only after it has learned that the record is
+/// committed. Not thread-safe.
+final class CommittedCursor implements LogCursor {
+
+    private static final int READ_THROUGH = 256; // a new cursor is cheaper than more records
+    private static final Duration CHECK_PERIOD = Duration.ofSeconds(1);
+    private static final Duration FUTURE = Duration.ofDays(365);
+
+    private final CommitLog log;
+    private final PartitionTransactions transactions;
+    private final Semaphore changes = new Semaphore(0);
+    private final Consensus.Registration watch;
+    private Committed known = new Committed(0, List.of());
+    private long position; // the next record has this offset or a later one
+    private LogCursor records;
+    private long recordsPosition;
+
+    CommittedCursor(CommitLog log, Partition partition, long offset) {
+        this.log = log;
+        this.transactions = partition.transactions();
+        this.position = offset;
+        this.records = log.follow(offset);
+        this.recordsPosition = offset;
+        this.watch = partition.watch(this::wake);
+    }
+
+    // The permits of a client that does not read must not overflow.
+    private void wake() {
+        if (changes.availablePermits() == 0) {
+            changes.release();
+        }
+    }
+
+    @Override
+    public LogRecord next() throws InterruptedException {
+        while (true) {
+            awaitCommitted();
+            if (position != recordsPosition && !mayReadThrough()) {
+                records.close();
+                records = log.follow(position);
+                recordsPosition = position;
+            }
+            LogRecord record = records.next();
+            recordsPosition = record.offset() + 1;
+            position = Math.max(position, record.offset()); // compaction leaves gaps
+            if (record.offset() == position
+                    && position < known.end()
+                    && known.abortedAt(position).isEmpty()) {
+                position++;
+                return record;
+            }
+        }
+    }
+
+    // A trim may have deleted the aborted records before the position.
+    private boolean mayReadThrough() {
+        return recordsPosition < position
+                && position - recordsPosition <= READ_THROUGH
+                && !transactions.isTrimmed(recordsPosition);
+    }
+
+    private void awaitCommitted() throws InterruptedException {
+        while (!skipAborted()) {
+            if (!changes.tryAcquire(CHECK_PERIOD.toNanos(), TimeUnit.NANOSECONDS)) {
+                // A look at the end fails if the replica is closed, or has stalled.
+                var _ = log.offsetAt(Instant.now().plus(FUTURE));
+            }
+        }
+    }
+
+    // Returns whether a committed record is at the position, or after a gap there.
+    private boolean skipAborted() {
+        while (true) {
+            if (position >= known.end()) {
+                known = transactions.committedFrom(position);
+            }
+            if (position >= known.end()) {
+                return false;
+            }
+            OffsetRange aborted = known.abortedAt(position).orElse(null);
+            if (aborted == null) {
+                return true;
+            }
+            position = aborted.next();
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        try {
+            return skipAborted();
+        } catch (CommitLogException _) {
+            return true; // next fails at once
+        }
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+        records.close();
+    }
+}

@@ -1,0 +1,88 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.time.Instant;
+import proglog.Batch;
+import proglog.CommitLog;
+import proglog.Consistency;
+import proglog.Deadline;
+import proglog.LogCursor;
+import proglog.LogRecord;
+import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+
+/// The committed records of a replica, for reading. Thread-safe. It does not close `log`.
+///
+/// ```text
+///   offset    0  1  2  3  4  5  6      c: committed   a: aborted   ?: undecided
+///   log       c  a  c  a  a  ?  c
+///   view      c     c                  offsets() is [0, 3); the last stable offset is 5
+/// ```
+///
+/// Aborted records are gaps, as after compaction. The view ends after its last record, and not at
+/// the last stable offset, so a client that reads up to the end waits for nothing.
+///
+/// @param log all records of `partition`, in the form that the client wants
+record CommittedLog(CommitLog log, Partition partition) implements CommitLog {
+
+    private static final long PAST_END = Long.MAX_VALUE - 1;
+    private static final Duration APPLYING = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(1);
+
+    @Override
+    public OffsetRange append(Batch batch, Deadline deadline) {
+        throw new IllegalArgumentException("read_committed is for reads: append without it");
+    }
+
+    @Override
+    public LogRecord read(long offset, Consistency consistency, Deadline deadline) {
+        OffsetRange there = committed(held(consistency, deadline));
+        if (!there.contains(offset)) {
+            throw new OffsetOutOfRangeException(offset, there);
+        }
+        var aborted = partition.transactions().committedFrom(offset).abortedAt(offset);
+        if (aborted.isPresent()) {
+            throw new OffsetOutOfRangeException(
+                    offset, new OffsetRange(aborted.get().next(), there.next()));
+        }
+        return log.read(offset, Consistency.LOCAL, deadline);
+    }
+
+    private OffsetRange held(Consistency consistency, Deadline deadline) {
+        try {
+            var _ = partition.log().read(PAST_END, consistency, deadline);
+            return log.offsets();
+        } catch (OffsetOutOfRangeException pastEnd) {
+            return pastEnd.range();
+        }
+    }
+
+    @Override
+    public OffsetRange offsets() {
+        return committed(log.offsets());
+    }
+
+    // The log shows a batch a moment before the transactions see it.
+    private OffsetRange committed(OffsetRange held) {
+        PartitionTransactions transactions = partition.transactions();
+        if (!Deadline.after(APPLYING).poll(PAUSE, () -> transactions.hasApplied(held))) {
+            throw new LogUnavailableException("the replica is still applying its records");
+        }
+        return transactions.readable(held);
+    }
+
+    /// The result may be an aborted or undecided record, at which a cursor can begin.
+    @Override
+    public long offsetAt(Instant time) {
+        return log.offsetAt(time);
+    }
+
+    @Override
+    public LogCursor follow(long offset) {
+        return new CommittedCursor(log, partition, offset);
+    }
+
+    @Override
+    public void close() {}
+}

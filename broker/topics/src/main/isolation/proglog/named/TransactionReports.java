@@ -1,0 +1,41 @@
+package proglog.named;
+
+import java.util.function.Predicate;
+import proglog.OffsetRange;
+import proglog.logs.v1.LogInfo;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.OpenTransaction;
+
+/// Carries the transaction that holds a partition back from a replica's report to people.
+final class TransactionReports {
+
+    private TransactionReports() {}
+
+    /// Adds the transaction that begins at the last stable offset, if there is one.
+    static void report(PartitionTransactions transactions, CopyReport.Builder report) {
+        transactions.open().stream()
+                .findFirst()
+                .filter(open -> open.getOffsetsCount() > 0)
+                .ifPresent(report::setHoldingTransaction);
+    }
+
+    /// Copies `report` to `info`, with the transactional id only if the reader may see it.
+    static void describe(CopyReport report, Predicate<String> seesId, LogInfo.Builder info) {
+        if (report.hasCommittedEnd()) {
+            info.setCommittedEnd(report.getCommittedEnd());
+        }
+        if (report.hasHoldingTransaction()) {
+            OpenTransaction open = report.getHoldingTransaction();
+            String id = open.getBegin().getId();
+            info.setLastStableOffset(Math.max(report.getFirst(), open.getOffsets(0)))
+                    .setTransactionBeginMillis(open.getBegin().getMillis())
+                    .setTransactionalId(seesId.test(id) ? id : "");
+        }
+    }
+
+    /// The part of the offsets `held` that counts for a consumer's lag.
+    static OffsetRange counted(PartitionTransactions transactions, OffsetRange held) {
+        long end = transactions.committedEnd().orElse(held.next());
+        return new OffsetRange(held.first(), Math.clamp(end, held.first(), held.next()));
+    }
+}

@@ -1,0 +1,72 @@
+package proglog.console;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import proglog.LogUnavailableException;
+import proglog.OffsetRange;
+import proglog.named.v1.GetOutcomesRequest;
+import proglog.named.v1.GetOutcomesResponse;
+import proglog.named.v1.OutcomesGrpc;
+
+/// Asks a replica which of its records are not committed. Thread-safe.
+///
+/// @param replica empty for the default log, which has no transactions
+record RecordOutcomes(Optional<Supplier<Channel>> replica) {
+
+    static final RecordOutcomes NONE = new RecordOutcomes(Optional.empty());
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    static RecordOutcomes of(Supplier<Channel> replica) {
+        return new RecordOutcomes(Optional.of(replica));
+    }
+
+    /// `aborted` or `undecided` for each of `offsets` that is not committed; `unknown` for all if
+    /// the replica does not respond.
+    Map<Long, String> at(List<Long> offsets) {
+        Map<Long, String> outcomes = new HashMap<>();
+        ask(offsets)
+                .ifPresentOrElse(
+                        found -> {
+                            found.getAbortedList().forEach(one -> outcomes.put(one, "aborted"));
+                            found.getUndecidedList().forEach(one -> outcomes.put(one, "undecided"));
+                        },
+                        () -> offsets.forEach(one -> outcomes.put(one, "unknown")));
+        return outcomes;
+    }
+
+    /// The part of the offsets `held` that counts for a consumer's lag.
+    OffsetRange counted(OffsetRange held) {
+        return ask(List.of())
+                .filter(GetOutcomesResponse::hasCommittedEnd)
+                .map(found -> upTo(found.getCommittedEnd(), held))
+                .orElse(held);
+    }
+
+    static OffsetRange upTo(long end, OffsetRange held) {
+        return new OffsetRange(held.first(), Math.clamp(end, held.first(), held.next()));
+    }
+
+    private Optional<GetOutcomesResponse> ask(List<Long> offsets) {
+        var none = Optional.of(GetOutcomesResponse.getDefaultInstance());
+        var request = GetOutcomesRequest.newBuilder().addAllOffsets(offsets).build();
+        try {
+            return replica.map(channel ->
+                            OutcomesGrpc.newBlockingStub(channel.get())
+                                    .withDeadlineAfter(TIMEOUT)
+                                    .getOutcomes(request))
+                    .or(() -> none);
+        } catch (StatusRuntimeException failure) { // an earlier version has no transactions
+            return none.filter(_ -> failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED);
+        } catch (LogUnavailableException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package proglog.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
+import proglog.loadbalance.Message;
+import proglog.loadbalance.NamedLog;
+import proglog.loadbalance.Proglog;
+import proglog.loadbalance.TopicConsumer;
+import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.LogsGrpc;
+import proglog.v1.ConsumeRequest;
+import proglog.v1.GetOffsetsRequest;
+
+/// Our own clients read committed records from four nodes, of which one has no replica. Each test
+/// begins with a topic of the records aborted, committed, aborted, committed, aborted, undecided.
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ReadCommittedTest {
+
+    private static final List<String> NODES = List.of("a", "b", "c", "d");
+
+    private TestAgents agents;
+    private TestKafka kafka;
+    private Proglog root;
+    private KafkaProducer<String, String> producer;
+    private NamedLog committed;
+    private int tests;
+    private String name = "";
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        agents = TestAgents.in(folder);
+        kafka = new TestKafka(agents, NODES);
+        Path policy =
+                Files.writeString(
+                        folder.resolve("policy.csv"),
+                        Files.readString(Path.of(agents.settings("a").get(Setting.ACL_POLICY_FILE)))
+                                + "\np, nobody, logs/*, consume\n");
+        NODES.forEach(node -> agents.settings(node).put(Setting.ACL_POLICY_FILE, "" + policy));
+        agents.startThree();
+        var _ = agents.start("d");
+        root = agents.connect("root");
+    }
+
+    @BeforeEach
+    void write() throws IOException {
+        name = "orders-" + ++tests;
+        committed = root.logs().create(name).readCommitted();
+        producer =
+                kafka.producer("root", "transactional.id", name + "-app", "retry.backoff.ms", 10);
+        producer.initTransactions();
+        for (int offset = 0; offset < 5; offset++) {
+            begin(1);
+            if (offset % 2 == 0) {
+                producer.abortTransaction();
+            } else {
+                producer.commitTransaction();
+            }
+        }
+        begin(1);
+    }
+
+    @AfterEach
+    void closeProducer() {
+        producer.close();
+    }
+
+    @AfterAll
+    void stop() {
+        root.close();
+        agents.close();
+    }
+
+    private void begin(int records) {
+        producer.beginTransaction();
+        for (int i = 0; i < records; i++) {
+            var _ = producer.send(new ProducerRecord<>(name, "4711", "pen"));
+        }
+        producer.flush();
+    }
+
+    @Test
+    void aClientStopsAtTheLastCommittedRecordAndContinuesAtItsSavedPosition() throws Exception {
+        assertThat(committed.append(Message.of("ink"))).isEqualTo(6);
+        assertThat(committed.offsets()).isEqualTo(new OffsetRange(0, 4));
+        assertThat(committed.read(3).offset()).isEqualTo(3);
+        for (long hidden : List.of(0L, 2L, 4L, 5L, 6L)) {
+            assertThatThrownBy(() -> committed.read(hidden))
+                    .isInstanceOf(OffsetOutOfRangeException.class);
+        }
+        assertThat(root.log(name).read(5).offset()).isEqualTo(5);
+        assertThat(readToTheEnd()).containsExactly(1L, 3L);
+        assertThat(readToTheEnd()).isEmpty();
+
+        try (var follower = committed.consumer("audit")) {
+            assertThat(follower.poll(Duration.ofMillis(50))).isEmpty();
+            producer.commitTransaction();
+            assertThat(follower.next().offset()).isEqualTo(5);
+            assertThat(follower.next().offset()).isEqualTo(6);
+            begin(1000);
+            producer.abortTransaction();
+            begin(1);
+            producer.commitTransaction();
+            assertThat(follower.next().offset()).isEqualTo(1007);
+        }
+    }
+
+    @Test
+    void aClientCrossesACompactedGapAndStillStopsBeforeTheOpenTransaction() throws Exception {
+        try (Admin admin = kafka.admin("root")) {
+            var eager =
+                    Stream.of(
+                                    new ConfigEntry("cleanup.policy", "compact"),
+                                    new ConfigEntry("max.compaction.lag.ms", "1"))
+                            .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                            .toList();
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), eager))
+                    .all()
+                    .get();
+        }
+        for (String node : NODES) {
+            String superseded = "/logs/%s/records/1".formatted(name);
+            Background.until(() -> agents.admin(node, superseded).statusCode() == 404);
+        }
+
+        assertThat(readToTheEnd()).containsExactly(3L);
+        producer.commitTransaction();
+        Background.until(() -> committed.offsets().next() == 6);
+        assertThat(readToTheEnd()).containsExactly(5L);
+    }
+
+    private List<Long> readToTheEnd() throws InterruptedException {
+        List<Long> offsets = new ArrayList<>();
+        try (TopicConsumer consumer = root.topic(name).readCommitted().consumer("audit")) {
+            consumer.stopAtEnd();
+            while (consumer.hasNext()) {
+                offsets.add(consumer.next().offset());
+            }
+            consumer.save();
+        }
+        return offsets;
+    }
+
+    @Test
+    void everyNodeServesCommittedRecordsOverGrpcAndHttpAndMarksTheOthers() throws IOException {
+        for (String node : NODES) {
+            ManagedChannel channel =
+                    Grpc.newChannelBuilder(
+                                    "127.0.0.1:" + agents.agent(node).rpcAddress().getPort(),
+                                    agents.credentials("root"))
+                            .build();
+            try {
+                var stream =
+                        naming(channel, "proglog-read-committed")
+                                .consumeStream(ConsumeRequest.getDefaultInstance());
+                assertThat(stream.next().getRecord().getOffset()).isEqualTo(1);
+                assertThat(stream.next().getRecord().getOffset()).isEqualTo(3);
+                var both = naming(channel, "proglog-read-committed", "proglog-log");
+                assertThatThrownBy(() -> both.getOffsets(GetOffsetsRequest.getDefaultInstance()))
+                        .hasMessageContaining("leave proglog-log out");
+            } finally {
+                channel.shutdownNow();
+            }
+            assertThat(List.of(2, 3, 4, 5))
+                    .map(offset -> "/logs/%s/read_committed/records/%s".formatted(name, offset))
+                    .map(path -> agents.admin(node, path).statusCode())
+                    .containsExactly(404, 200, 404, 404);
+            for (String path : List.of("topics/%s/records", "logs/%s/latest")) {
+                assertThat(agents.admin(node, "/console/" + path.formatted(name)).body())
+                        .containsPattern("(?s)\"offset\":5,.*\"undecided\".*\"offset\":4,")
+                        .containsPattern("(?s)(.*?\"outcome\":\"aborted\"){3}")
+                        .doesNotContainPattern("(?s)(.*?\"outcome\"){5}");
+            }
+        }
+    }
+
+    private LogsGrpc.LogsBlockingStub naming(ManagedChannel channel, String... keys) {
+        Metadata headers = new Metadata();
+        for (String key : keys) {
+            headers.put(Metadata.Key.of(key, Metadata.ASCII_STRING_MARSHALLER), name);
+        }
+        return LogsGrpc.newBlockingStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    @Test
+    void theOpenTransactionIsDescribedAndMeasuredButIsNoLag() throws Exception {
+        LogInfo info = root.logs().describe(name);
+        assertThat(info.getLastStableOffset()).isEqualTo(5);
+        assertThat(info.getTransactionalId()).isEqualTo(name + "-app");
+        try (Proglog reader = agents.connect("nobody")) {
+            assertThat(reader.logs().describe(name).getLastStableOffset()).isEqualTo(5);
+            assertThat(reader.logs().describe(name) + " " + reader.logs().list())
+                    .doesNotContain("-app");
+        }
+        assertThat(agents.admin("a", "/console/topics/" + name).body())
+                .contains("\"id\":\"%s-app\"".formatted(name), "\"lastStable\":5");
+
+        assertThat(readToTheEnd()).hasSize(2);
+        Background.until(() -> series("proglog_logs_stable_lag").equals(List.of(1.0, 1.0, 1.0)));
+        assertThat(series("proglog_logs_transaction_age_seconds")).anyMatch(age -> age > 0);
+        assertThat(series("proglog_consumer_lag")).containsExactly(0.0);
+        assertThat(agents.admin("a", "/console/topics/" + name + "/positions").body())
+                .contains("\"lag\":0");
+
+        producer.commitTransaction();
+        Background.until(() -> series("proglog_consumer_lag").equals(List.of(2.0)));
+        assertThat(root.logs().describe(name).hasLastStableOffset()).isFalse();
+    }
+
+    private List<Double> series(String metric) {
+        return NODES.stream()
+                .flatMap(node -> agents.admin(node, "/metrics").body().lines())
+                .filter(line -> line.startsWith(metric + "{") && line.contains('"' + name + '"'))
+                .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' '))))
+                .toList();
+    }
+}

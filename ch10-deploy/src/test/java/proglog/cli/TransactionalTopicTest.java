@@ -1,0 +1,156 @@
+package proglog.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import proglog.Background;
+import proglog.grpc.Parts;
+import proglog.grpc.Terminal;
+
+/// The commands on a topic that ends in an aborted and an undecided record.
+@Tag("seconds")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class TransactionalTopicTest {
+
+    private final Parts parts = new Parts();
+    private TestCli cli;
+    private String kafka = "";
+
+    @BeforeAll
+    void start(@TempDir Path scratch) throws IOException {
+        cli = TestCli.in(scratch.resolve("cluster"));
+        kafka = "localhost:" + (cli.port() + 5);
+        DevCommand dev =
+                new DevCommand(
+                        new CommandContext(
+                                Map.of(
+                                        "PROGLOG_PORT", String.valueOf(cli.port()),
+                                        "PROGLOG_CLUSTER_DIR", cli.directory().path().toString()),
+                                Terminal.system()));
+        PrintWriter quiet = new PrintWriter(Writer.nullWriter());
+        new CommandLine(dev).setOut(quiet).setErr(quiet).parseArgs("--port=" + (cli.port() + 5));
+        var _ = dev.start(parts);
+        assertThat(run("topic create orders").exitCode()).isZero();
+        Map<String, Object> settings =
+                Map.of(
+                        "bootstrap.servers",
+                        kafka,
+                        "transactional.id",
+                        "checkout-1",
+                        "transaction.timeout.ms",
+                        600_000);
+        // Closing it would abort its transaction.
+        KafkaProducer<String, String> producer =
+                parts.add(
+                        new KafkaProducer<>(
+                                settings, new StringSerializer(), new StringSerializer()),
+                        KafkaProducer::close);
+        producer.initTransactions();
+        for (String value : List.of("no", "pen", "no", "ink", "no", "open")) {
+            producer.beginTransaction();
+            var _ = producer.send(new ProducerRecord<>("orders", value));
+            producer.flush();
+            switch (value) {
+                case "no" -> producer.abortTransaction();
+                case "open" -> {}
+                default -> producer.commitTransaction();
+            }
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        parts.close();
+    }
+
+    private TestCli.Result run(String line) {
+        return cli.run(line.split(" "));
+    }
+
+    private String committed(String options) {
+        TestCli.Result result = run("consume --isolation-level read_committed " + options);
+        assertThat(result.exitCode()).as(result.printed()).isZero();
+        return result.records();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--topic orders", "--log orders"})
+    void consumePrintsCommittedRecordsFromEveryStartAndEnds(String orders) {
+        assertThat(run("consume " + orders).records()).isEqualTo("no\npen\nno\nink\nno\nopen\n");
+        assertThat(committed(orders)).isEqualTo("pen\nink\n");
+        assertThat(committed(orders + " --since 1h")).isEqualTo("pen\nink\n");
+        assertThat(committed(orders + " --tail 2")).isEqualTo("pen\nink\n");
+        assertThat(committed(orders + " --tail 1")).isEqualTo("ink\n");
+        assertThat(committed(orders + " --from 2")).isEqualTo("ink\n");
+        assertThat(committed(orders + " --from 5")).isEmpty();
+        assertThat(run("consume --isolation-level read_committed --from 7 " + orders).exitCode())
+                .isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--topic", "--log"})
+    void aSavedPositionHasNoLagAfterTheLastCommittedRecord(String option) {
+        String audit = "%s orders --name audit%s".formatted(option, option);
+        assertThat(committed(audit + " --count 1")).isEqualTo("pen\n");
+        assertThat(committed(audit)).isEqualTo("ink\n");
+        assertThat(run("positions --log orders").printed()).containsPattern(option + " +4 +0");
+
+        assertThat(run("consume " + audit).records()).isEqualTo("no\nopen\n");
+        assertThat(committed(audit)).isEmpty();
+    }
+
+    @Test
+    void aGroupHasNoLagAfterTheLastCommittedRecord() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka))) {
+            var offsets = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(4));
+            admin.alterConsumerGroupOffsets("billing", offsets).all().get();
+        }
+
+        assertThat(run("groups billing").printed()).containsPattern("orders +0 +4 +6 +0");
+        Background.until(() -> groupLag().equals(List.of("0.0")));
+    }
+
+    private List<String> groupLag() {
+        var metrics = URI.create("http://127.0.0.1:%s/metrics".formatted(cli.port() + 3));
+        try (var page = metrics.toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.matches("proglog_consumer_lag.*group:billing.*"))
+                    .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                    .toList();
+        } catch (IOException failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
+    @Test
+    void describeNamesTheOpenTransaction() {
+        assertThat(run("topic describe orders").printed())
+                .containsPattern(
+                        "last stable offset +transactional id +open since\\s+0 +5 +checkout-1 +20");
+        assertThat(run("topic describe orders --output json").printed())
+                .contains("\"lastStableOffset\":5,\"transactionalId\":\"checkout-1\"");
+    }
+}
