@@ -44,7 +44,8 @@ import proglog.grpc.StatusLine;
             "",
             "ours-kafka is three more Proglog nodes, which Kafka's client uses in the same way as"
                 + " kafka-sync. The systems ours-kafka, kafka-sync and kafka also run the workloads"
-                + " of keyed JSON events: defaults-1, defaults-12, zstd-1, lz4-12 and steady.",
+                + " of keyed JSON events: defaults-1, defaults-12, zstd-1, lz4-12, steady and"
+                + " transactions.",
             "",
             "Before anything is measured, each system runs the workloads until its rate is steady:"
                 + " neither of its last two rounds is more than a tenth faster than its best round"
@@ -62,6 +63,8 @@ import proglog.grpc.StatusLine;
             "  proglog bench compare --quick",
             "  proglog bench compare --only latency --systems kafka-sync,etcd",
             "  proglog bench compare --quick --only lz4-12 --systems ours-kafka,kafka --markdown",
+            "  proglog bench compare --quick --only transactions --systems"
+                    + " ours-kafka,kafka-sync,kafka",
             "  proglog bench compare --json tools/benchmarks/results-compare.json --results"
                     + " docs/performance.md",
             "",
@@ -233,7 +236,7 @@ public final class CompareBench implements Callable<Integer> {
 
     private static void write(CompareReport report, String table, Path file) throws IOException {
         Files.writeString(
-                file, ResultsTable.replace(Files.readString(file), report.benchmark(), table));
+                file, ResultsTable.replace(Files.readString(file), report.title(), table));
     }
 
     /// The loads' names, for the help.

@@ -23,7 +23,7 @@ final class CompareTable {
         %s| system | version | settings | synced when an append is acknowledged | syncs seen for one append | its nodes' warm-up |
         |---|---|---|---|---|---|
         %s
-        %s%s\
+        %s%s%s\
         """
                 .formatted(
                         report.machine().origin(report.commit(), report.scale()),
@@ -33,7 +33,14 @@ final class CompareTable {
                                 "Keyed JSON events",
                                 report,
                                 OtherSystems.OURS_KAFKA,
-                                EventLoads::measured),
+                                load ->
+                                        EventLoads.measured(load)
+                                                && !EventLoads.isOfTransactions(load)),
+                        section(
+                                "Transactions",
+                                report,
+                                OtherSystems.OURS_KAFKA,
+                                EventLoads::isOfTransactions),
                         section(
                                 "Incompressible records",
                                 report,

@@ -17,6 +17,8 @@ import proglog.bench.compare.events.EventLoad;
 /// The loads of JSON events, which only systems that serve Kafka's client take.
 final class EventLoads {
 
+    static final String TRANSACTIONS = "transactions";
+
     private static final List<EventLoad> ALL =
             Stream.concat(EventLoad.THROUGHPUT.stream(), Stream.of(EventLoad.STEADY)).toList();
 
@@ -24,13 +26,21 @@ final class EventLoads {
     private static final int WRITE_TURNS = 3;
     private static final int READ_TURNS = 2;
 
+    @FunctionalInterface
+    private interface Turn {
+        double[] of(EventClients clients, Scale scale) throws IOException, InterruptedException;
+    }
+
     private EventLoads() {}
 
     static Map<String, ComparedLoad> all() {
         Map<String, ComparedLoad> all = new LinkedHashMap<>();
         for (EventLoad load : ALL) {
-            all.put(load.name(), of(load));
+            all.put(
+                    load.name(),
+                    of(questions(load), (clients, scale) -> turn(load, clients, scale)));
         }
+        all.put(TRANSACTIONS, transactions());
         return all;
     }
 
@@ -41,7 +51,31 @@ final class EventLoads {
 
     /// Whether one of these loads has measured `comparison`.
     static boolean measured(Comparison comparison) {
-        return ALL.stream().anyMatch(load -> comparison.name().startsWith(load.name() + "-"));
+        return isOfTransactions(comparison)
+                || ALL.stream().anyMatch(load -> comparison.name().startsWith(load.name() + "-"));
+    }
+
+    static boolean isOfTransactions(Comparison comparison) {
+        return comparison.name().startsWith(TRANSACTIONS + "-");
+    }
+
+    private static ComparedLoad transactions() {
+        return of(
+                List.of(
+                        new Question(
+                                TRANSACTIONS + "-rate",
+                                "small transactions of one producer",
+                                "transactions/s",
+                                false),
+                        new Question(
+                                TRANSACTIONS + "-p50",
+                                "from a commit until a consumer has its records, p50",
+                                "ms",
+                                true)),
+                (clients, scale) -> {
+                    var turn = clients.transactions(scale.syncTime().multipliedBy(WRITE_TURNS));
+                    return new double[] {turn.rate(), turn.millis().median()};
+                });
     }
 
     private static List<Question> questions(EventLoad load) {
@@ -89,17 +123,15 @@ final class EventLoads {
         };
     }
 
-    private static ComparedLoad of(EventLoad load) {
+    private static ComparedLoad of(List<Question> questions, Turn turn) {
         return new ComparedLoad(
-                questions(load),
+                questions,
                 (_, _) -> {},
                 Frequency.OFTEN,
                 (contender, scale) -> {
                     Optional<EventClients> clients = contender.events();
                     try {
-                        return clients.isPresent()
-                                ? turn(load, clients.get(), scale)
-                                : new double[0];
+                        return clients.isPresent() ? turn.of(clients.get(), scale) : new double[0];
                     } catch (KafkaException failure) {
                         throw new IOException("Kafka's client failed: " + failure, failure);
                     }

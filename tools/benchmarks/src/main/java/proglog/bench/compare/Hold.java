@@ -21,7 +21,7 @@ record Hold(Duration time, Optional<Profiler> profiler, PrintWriter err) {
     void run(ComparedSystem system, String name, ComparedLoad load, Scale scale)
             throws IOException, InterruptedException {
         List<EventLoad> events = EventLoads.among(List.of(name));
-        if (!system.hasJit() || (!events.isEmpty() && system.events().isEmpty())) {
+        if (!system.hasJit() || (EventLoads.all().containsKey(name) && system.events().isEmpty())) {
             return;
         }
         String systemName = system.info().name();

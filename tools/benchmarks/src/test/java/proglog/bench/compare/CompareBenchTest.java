@@ -72,7 +72,7 @@ class CompareBenchTest {
                         assertThat(comparison.results()).hasSize(1 + OtherSystems.NAMES.size()));
         assertThat(report.comparisons())
                 .filteredOn(EventLoads::measured)
-                .hasSize(23)
+                .hasSize(25)
                 .allSatisfy(comparison -> assertThat(comparison.results()).hasSize(3));
         assertThat(directory).isEmptyDirectory();
     }

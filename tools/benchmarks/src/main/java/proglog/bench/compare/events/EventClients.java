@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -27,6 +29,7 @@ public final class EventClients implements AutoCloseable {
     private final Brokers brokers;
     private final Map<Integer, String> topics = new HashMap<>(); // by their partitions
     private final Map<EventLoad, EventStream> streams = new HashMap<>();
+    private Optional<SmallTransactions> transactions = Optional.empty();
 
     /// The figures of one turn.
     ///
@@ -47,6 +50,12 @@ public final class EventClients implements AutoCloseable {
     /// @param millis the end-to-end latencies
     /// @param cores CPU time of all nodes per elapsed time
     public record Steady(Samples millis, double cores) {}
+
+    /// The figures of one turn of small transactions.
+    ///
+    /// @param rate committed transactions per second
+    /// @param millis from each call of `commitTransaction` until the consumer had all its records
+    public record Transactions(double rate, Samples millis) {}
 
     /// Connects when a load first runs.
     public EventClients(Brokers brokers) {
@@ -86,6 +95,26 @@ public final class EventClients implements AutoCloseable {
         Samples millis = stream.steadyMillis(time);
         double micros = RawFiles.seconds(start) * 1e6;
         return new Steady(millis, Math.max(1, cpuMicros() - cpuBefore) / micros);
+    }
+
+    /// Commits small transactions for `time`.
+    public Transactions transactions(Duration time) throws IOException, InterruptedException {
+        if (transactions.isEmpty()) {
+            String topic = topic(SmallTransactions.PARTITIONS);
+            var producer = producer(Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, topic));
+            var consumer =
+                    consumer(
+                            Map.of(
+                                    ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+                                    "read_committed",
+                                    ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                                    "earliest"),
+                            topic,
+                            SmallTransactions.PARTITIONS);
+            transactions = Optional.of(new SmallTransactions(topic, producer, consumer));
+            producer.initTransactions();
+        }
+        return transactions.orElseThrow().run(time);
     }
 
     /// Profiles the nodes for `time` while `load` writes, and again while it reads. The names of
@@ -130,8 +159,18 @@ public final class EventClients implements AutoCloseable {
 
     private EventStream stream(EventLoad load) throws IOException, InterruptedException {
         String topic = topic(load.partitions());
+        // The fetch at the end of one pass would delay the next pass by half a second.
+        Map<String, String> reading =
+                load.equals(EventLoad.STEADY)
+                        ? Map.of()
+                        : Map.of(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "0");
         return streams.computeIfAbsent(
-                load, _ -> new EventStream(topic, producer(load), consumer(load, topic)));
+                load,
+                _ ->
+                        new EventStream(
+                                topic,
+                                producer(load.producer()),
+                                consumer(reading, topic, load.partitions())));
     }
 
     private String topic(int partitions) throws IOException, InterruptedException {
@@ -143,23 +182,21 @@ public final class EventClients implements AutoCloseable {
         return topic;
     }
 
-    private KafkaProducer<byte[], byte[]> producer(EventLoad load) {
+    private KafkaProducer<byte[], byte[]> producer(Map<String, String> own) {
         Map<String, Object> settings = new HashMap<>(brokers.clientSettings());
-        settings.putAll(load.producer());
+        settings.putAll(own);
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    private KafkaConsumer<byte[], byte[]> consumer(EventLoad load, String topic) {
+    private KafkaConsumer<byte[], byte[]> consumer(
+            Map<String, String> own, String topic, int partitions) {
         Map<String, Object> settings = new HashMap<>(brokers.clientSettings());
-        if (!load.equals(EventLoad.STEADY)) {
-            // The fetch at the end of one pass would delay the next pass by half a second.
-            settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 0);
-        }
+        settings.putAll(own);
         var consumer =
                 new KafkaConsumer<>(
                         settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(
-                IntStream.range(0, load.partitions())
+                IntStream.range(0, partitions)
                         .mapToObj(partition -> new TopicPartition(topic, partition))
                         .toList());
         return consumer;
@@ -168,5 +205,6 @@ public final class EventClients implements AutoCloseable {
     @Override
     public void close() {
         streams.values().forEach(EventStream::close);
+        transactions.ifPresent(SmallTransactions::close);
     }
 }
