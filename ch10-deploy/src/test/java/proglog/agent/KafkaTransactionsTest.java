@@ -34,6 +34,7 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -305,6 +306,33 @@ final class KafkaTransactionsTest {
                         .containsOnlyKeys(Errors.NONE);
             }
             assertThat(committed(0)).containsExactly("second");
+        }
+    }
+
+    @Test
+    void anOffsetOfAGroupThatWasNotAddedIsAbortableForAClientThatKnowsThatError() throws Exception {
+        producer(60_000).close(); // creates the coordinator
+        try (RawKafka raw = kafka.raw(coordinator(), Optional.of("root"))) {
+            var init =
+                    new InitProducerIdRequestData()
+                            .setTransactionalId(name)
+                            .setTransactionTimeoutMs(60_000);
+            var producer = (InitProducerIdResponseData) raw.call(init, 4).data();
+            var topic = new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic().setName(name);
+            topic.partitions()
+                    .add(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition());
+            var commit =
+                    new TxnOffsetCommitRequestData()
+                            .setTransactionalId(name)
+                            .setProducerId(producer.producerId())
+                            .setProducerEpoch(producer.producerEpoch())
+                            .setGroupId(name)
+                            .setTopics(List.of(topic));
+
+            assertThat(raw.call(commit, 3).errorCounts())
+                    .containsOnlyKeys(Errors.INVALID_TXN_STATE);
+            assertThat(raw.call(commit, 4).errorCounts())
+                    .containsOnlyKeys(Errors.TRANSACTION_ABORTABLE);
         }
     }
 

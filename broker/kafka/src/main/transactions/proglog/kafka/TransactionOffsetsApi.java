@@ -8,6 +8,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.named.Topics;
 import proglog.named.v1.Group;
@@ -19,6 +20,7 @@ import proglog.named.v1.Group;
 /// the transaction's end.
 record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi commits) {
 
+    private static final short ABORTABLE_FROM = 4;
     private static final short ADDS_FROM = 5; // KIP-890
 
     TxnOffsetCommitResponseData commit(
@@ -58,7 +60,9 @@ record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi 
         if (!valid.isEmpty()) {
             ApiError error =
                     TransactionErrors.of(false, () -> store(asked, version, change, connection));
-            valid.forEach(result -> result.setErrorCode(error.error().code()));
+            boolean isAbortable = error.is(Errors.INVALID_TXN_STATE) && version >= ABORTABLE_FROM;
+            Errors sent = isAbortable ? Errors.TRANSACTION_ABORTABLE : error.error();
+            valid.forEach(result -> result.setErrorCode(sent.code()));
         }
         return response;
     }
