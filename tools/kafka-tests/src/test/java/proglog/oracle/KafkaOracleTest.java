@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -29,7 +31,8 @@ import proglog.clients.LocalCluster;
 import proglog.oracle.Story.Finding;
 
 /// A node responds as Kafka does, except for the [Differences]. `ORACLE_SEEDS=17` in the
-/// environment plays the story of one seed, and `ORACLE_SEEDS=1-600` plays many.
+/// environment plays the story of one seed, and `ORACLE_SEEDS=1-600` plays many. Every third seed
+/// also has a [TransactionStory].
 ///
 /// If Kafka cannot be downloaded, the test is skipped; with `REQUIRE_KAFKA_CLIENTS=true` it fails.
 @Tag("external")
@@ -103,13 +106,24 @@ final class KafkaOracleTest {
                         Path.of("../../docs/kafka.md"),
                         Path.of("../../docs/development/kafka-differences.md"));
         List<Long> bounds = Stream.of(SEEDS.split("-")).map(Long::valueOf).toList();
+        List<Finding> findings = new ArrayList<>();
+        findings.addAll(
+                playEach(
+                        bounds, seed -> play(new Story(seed, kafka, nodePort, differences), seed)));
+        findings.addAll(
+                playEach(
+                        bounds,
+                        seed ->
+                                seed % 3 == 0
+                                        ? TransactionStory.play(seed, kafka, nodePort, differences)
+                                        : List.of()));
+        return findings;
+    }
+
+    private static List<Finding> playEach(List<Long> bounds, Function<Long, List<Finding>> story) {
         return LongStream.rangeClosed(bounds.getFirst(), bounds.getLast())
                 .boxed()
-                .gather(
-                        Gatherers.mapConcurrent(
-                                STORIES_AT_ONCE,
-                                (Long seed) ->
-                                        play(new Story(seed, kafka, nodePort, differences), seed)))
+                .gather(Gatherers.mapConcurrent(STORIES_AT_ONCE, story))
                 .flatMap(List::stream)
                 .toList();
     }

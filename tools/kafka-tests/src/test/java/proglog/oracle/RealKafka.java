@@ -83,6 +83,10 @@ final class RealKafka implements AutoCloseable {
         offsets.topic.replication.factor=1
         offsets.topic.num.partitions=1
         offsets.retention.check.interval.ms=86400000
+        transaction.state.log.replication.factor=1
+        transaction.state.log.min.isr=1
+        transaction.state.log.num.partitions=1
+        transaction.abort.timed.out.transaction.cleanup.interval.ms=200
         num.network.threads=1
         num.io.threads=1
         controller.quorum.append.linger.ms=0
