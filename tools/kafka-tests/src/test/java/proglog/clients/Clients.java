@@ -23,7 +23,14 @@ record Clients(
     static Clients connect(Properties settings) {
         Properties reading = new Properties();
         reading.putAll(settings);
-        reading.putAll(Map.of("allow.auto.create.topics", "false", "fetch.max.wait.ms", "50"));
+        reading.putAll(
+                Map.of(
+                        "allow.auto.create.topics",
+                        "false",
+                        "fetch.max.wait.ms",
+                        "50",
+                        "isolation.level",
+                        "read_committed"));
         return new Clients(
                 Admin.create(settings),
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer()),
@@ -36,7 +43,7 @@ record Clients(
                 .toList();
     }
 
-    /// All records of `topic`; none if there is no such topic.
+    /// All committed records of `topic`; none if there is no such topic.
     List<ConsumerRecord<String, String>> read(String topic) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions(topic));
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
@@ -50,6 +57,11 @@ record Clients(
             });
         }
         return records;
+    }
+
+    /// Their values.
+    List<String> values(String topic) {
+        return read(topic).stream().map(ConsumerRecord::value).toList();
     }
 
     /// The latest value of each key in `topic`.

@@ -3,10 +3,6 @@ package proglog.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,15 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,9 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
 import proglog.cli.FreePorts;
 
-/// Kafka Streams, Kafka Connect and MirrorMaker 2, against one cluster of three nodes with TLS.
+/// Kafka Streams, Kafka Connect, MirrorMaker 2, and the calls of Flink's and Iceberg's sinks,
+/// against one cluster of three nodes with TLS.
 @Tag("external")
 @Tag("cluster")
 @Tag("minutes")
@@ -46,17 +41,17 @@ final class KafkaApplicationsTest {
     private LocalCluster cluster;
     private String clientSettings;
     private String servers;
-    private String classPath;
+    private Applications applications;
     private Clients proglog;
 
     @BeforeAll
     void up(@TempDir Path scratch) throws Exception {
         directory = scratch;
         cluster = new LocalCluster(directory);
-        classPath = cluster.downloadKafka();
+        applications = Applications.download(cluster, directory);
         cluster.proglog("up");
         clientSettings = Files.readString(cluster.file("client.properties"));
-        Properties settings = Utils.loadProps(cluster.file("client.properties").toString());
+        Properties settings = cluster.clientSettings();
         servers = settings.getProperty("bootstrap.servers");
         proglog = Clients.connect(settings);
     }
@@ -68,16 +63,6 @@ final class KafkaApplicationsTest {
         } finally {
             cluster.proglog("down");
         }
-    }
-
-    /// Starts `main` with `arguments`, and then the path of a file with `settings`.
-    private Program start(String main, String settings, String... arguments) throws IOException {
-        List<String> command = Program.kafka(classPath, main, arguments);
-        command.add(
-                Files.writeString(
-                                Files.createTempFile(directory, "program", ".properties"), settings)
-                        .toString());
-        return cluster.start("", command);
     }
 
     @Test
@@ -100,6 +85,88 @@ final class KafkaApplicationsTest {
                 .hasSize(defaults.size())
                 .allMatch(entry ->
                         !entry.isDefault() && entry.value().equals(defaults.get(entry.name())));
+    }
+
+    @Test
+    void flinksSinkCommitsItsCheckpointAndAbortsTheRestAfterAFailure() throws Exception {
+        proglog.admin().createTopics(List.of(new NewTopic("flink", 1, (short) 3))).all().get();
+        Object checkpoint;
+        try (FlinkProducer pooled = new FlinkProducer(cluster.clientSettings())) {
+            pooled.precommit("sink-0-1", "committed");
+            pooled.commitTransaction();
+            pooled.precommit("sink-0-2", "checkpointed");
+            checkpoint = pooled.producerIdAndEpoch();
+        }
+        try (FlinkProducer lingering = new FlinkProducer(cluster.clientSettings())) {
+            lingering.precommit("sink-0-3", "lingering");
+        }
+        assertThat(FlinkProducer.listOngoing(proglog.admin(), new TopicPartition("flink", 0)))
+                .containsExactlyInAnyOrder("sink-0-2", "sink-0-3");
+
+        for (int recovery = 0; recovery < 2; recovery++) { // each repeats the commit
+            try (FlinkProducer committer = new FlinkProducer(cluster.clientSettings())) {
+                committer.resume("sink-0-2", checkpoint);
+                committer.commitTransaction();
+            }
+        }
+        try (FlinkProducer pooled = new FlinkProducer(cluster.clientSettings())) {
+            assertThat(pooled.probe("sink-0-3")).isPositive();
+            assertThat(pooled.probe("sink-0-4")).as("the epoch of an unused id").isZero();
+            pooled.precommit("sink-0-3", "repeated");
+            checkpoint = pooled.producerIdAndEpoch();
+            pooled.commitTransaction();
+        }
+        try (FlinkProducer committer = new FlinkProducer(cluster.clientSettings())) {
+            committer.resume("sink-0-3", checkpoint); // which its writer has committed
+            committer.commitTransaction();
+        }
+
+        Background.until(() -> proglog.values("flink").contains("repeated"));
+        assertThat(proglog.values("flink"))
+                .containsExactly("committed", "checkpointed", "repeated");
+    }
+
+    // The group's consumer never commits. Early versions of the sink name only its group.
+    @Test
+    void icebergsSinkCommitsTheOffsetsOfConnectsGroupWithItsControlEvents() throws Exception {
+        proglog.admin()
+                .createTopics(
+                        List.of(
+                                new NewTopic("control", 1, (short) 3),
+                                new NewTopic("rows", 1, (short) 3)))
+                .all()
+                .get();
+        Properties settings = cluster.clientSettings();
+        settings.putAll(
+                Map.of(
+                        "group.id",
+                        "connect-iceberg",
+                        "enable.auto.commit",
+                        "false",
+                        "transactional.id",
+                        "worker-" + Uuid.randomUuid()));
+        var rows = new TopicPartition("rows", 0);
+        try (Clients task = Clients.connect(settings)) {
+            var withoutMember = task.consumer().groupMetadata();
+            task.consumer().subscribe(List.of("rows"));
+            Background.until(() ->
+                    task.consumer().poll(Duration.ofMillis(50)).isEmpty()
+                            && !task.consumer().assignment().isEmpty());
+            task.producer().initTransactions();
+            long offset = 0;
+            for (var group : List.of(withoutMember, task.consumer().groupMetadata())) {
+                var offsets = Map.of(rows, new OffsetAndMetadata(++offset));
+                task.producer().beginTransaction();
+                var _ = task.producer().send(new ProducerRecord<>("control", "written " + offset));
+                task.producer().sendOffsetsToTransaction(offsets, group);
+                task.producer().commitTransaction();
+
+                assertThat(task.consumer().committed(offsets.keySet())).isEqualTo(offsets);
+            }
+        }
+
+        Background.until(() -> proglog.values("control").size() >= 2);
+        assertThat(proglog.values("control")).containsExactly("written 1", "written 2");
     }
 
     @Test
@@ -137,7 +204,7 @@ final class KafkaApplicationsTest {
 
     // Without a cache, each word is a record of the changelog.
     private Program wordCount(String state) throws IOException {
-        return start(
+        return applications.start(
                 "applications/WordCount.java",
                 clientSettings
                         + """
@@ -159,9 +226,9 @@ final class KafkaApplicationsTest {
         Path in = Files.writeString(directory.resolve("source.txt"), "1\n2\n3\n");
         Path out = Files.createFile(directory.resolve("sink.txt"));
         String rest = "http://127.0.0.1:" + FreePorts.row(1).getFirst();
-        try (Program worker = worker(rest)) {
-            worker.await(() -> putConnector(rest, "FileStreamSink", out));
-            worker.await(() -> putConnector(rest, "FileStreamSource", in));
+        try (Program worker = applications.worker(rest, "")) {
+            worker.await(() -> Applications.putConnector(rest, "FileStreamSink", out, ""));
+            worker.await(() -> Applications.putConnector(rest, "FileStreamSource", in, ""));
             worker.await(() -> Files.readString(out).equals("1\n2\n3\n"));
             worker.stop();
         }
@@ -169,56 +236,11 @@ final class KafkaApplicationsTest {
         cluster.proglog("down");
         cluster.proglog("up");
         Files.writeString(in, "4\n5\n", StandardOpenOption.APPEND);
-        try (Program worker = worker(rest)) {
+        try (Program worker = applications.worker(rest, "")) {
             worker.await(() -> Files.readString(out).endsWith("5\n"));
         }
 
         assertThat(out).hasSameTextualContentAs(in);
-    }
-
-    // The clients of connectors do not inherit the worker's settings for TLS.
-    private Program worker(String rest) throws IOException {
-        String ofConnectors =
-                Stream.of("producer.", "consumer.", "admin.")
-                        .map(prefix -> clientSettings.replaceAll("(?m)^(?=[a-z])", prefix))
-                        .collect(Collectors.joining());
-        return start(
-                "org.apache.kafka.connect.cli.ConnectDistributed",
-                clientSettings
-                        + ofConnectors
-                        + """
-                        listeners=%s
-                        group.id=connect
-                        config.storage.topic=connect-configs
-                        offset.storage.topic=connect-offsets
-                        status.storage.topic=connect-status
-                        key.converter=org.apache.kafka.connect.storage.StringConverter
-                        value.converter=org.apache.kafka.connect.storage.StringConverter
-                        plugin.discovery=service_load
-                        offset.flush.interval.ms=500
-                        """
-                                .formatted(rest));
-    }
-
-    // False while the worker starts or rebalances.
-    private static boolean putConnector(String rest, String type, Path file)
-            throws InterruptedException {
-        String json =
-                """
-                {"connector.class": "%s", "file": "%s", "topic": "lines", "topics": "lines"}
-                """
-                        .formatted(type, file);
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("%s/connectors/%s/config".formatted(rest, type)))
-                        .header("Content-Type", "application/json")
-                        .timeout(Duration.ofSeconds(30))
-                        .PUT(HttpRequest.BodyPublishers.ofString(json))
-                        .build();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() < 300;
-        } catch (IOException _) {
-            return false;
-        }
     }
 
     @Test
@@ -244,7 +266,8 @@ final class KafkaApplicationsTest {
             old.admin().alterConsumerGroupOffsets("billing", commit).all().get();
 
             try (Program mirror =
-                    start("org.apache.kafka.connect.mirror.MirrorMaker", documented(address))) {
+                    applications.start(
+                            "org.apache.kafka.connect.mirror.MirrorMaker", documented(address))) {
                 mirror.await(() ->
                         commit.equals(
                                 proglog.admin()
@@ -319,7 +342,8 @@ final class KafkaApplicationsTest {
                 log.dirs=%3$s
                 """
                         .formatted(ports.getFirst(), ports.getLast(), directory.resolve("kafka"));
-        start(
+        applications
+                .start(
                         "kafka.tools.StorageTool",
                         settings,
                         "format",
@@ -327,6 +351,6 @@ final class KafkaApplicationsTest {
                         Uuid.randomUuid().toString(),
                         "-c")
                 .result();
-        return start("kafka.Kafka", settings);
+        return applications.start("kafka.Kafka", settings);
     }
 }

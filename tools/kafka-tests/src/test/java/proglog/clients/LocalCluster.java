@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.utils.Utils;
 import proglog.cli.FreePorts;
 
 /// The place of a cluster of `./proglog up`, and of the programs that use it. Immutable.
@@ -45,6 +47,11 @@ public final class LocalCluster {
     /// A file that `up` has written.
     public Path file(String name) {
         return directory.resolve("cluster", name);
+    }
+
+    /// The settings that `up` has written for Kafka's Java clients.
+    Properties clientSettings() throws IOException {
+        return Utils.loadProps(file("client.properties").toString());
     }
 
     public Program start(String input, List<String> command) throws IOException {

@@ -241,6 +241,36 @@ final class OtherClientsTest {
         }
     }
 
+    // The log begins and ends with aborted records.
+    @Test
+    void kcatCommitsATransactionAndSkipsAbortedRecordsWithoutAWarning() throws Exception {
+        require("kcat", "command -v kcat");
+        run(PROGLOG, "log", "create", "aborts");
+        abort("aborts");
+        kcat("pen\nink\n", "-P -t aborts -X transactional.id=kcat");
+        abort("aborts");
+
+        Program reader = start("", List.of("kcat", "-F", kcatFile, "-C", "-t", "aborts", "-e"));
+        assertThat(reader.result()).isEqualTo("pen\nink\n");
+        assertThat(reader.complained()).doesNotContainPattern("(?m)^%\\d\\||ERROR");
+        assertThat(kcat("", "-C -t aborts -e -X isolation.level=read_uncommitted"))
+                .isEqualTo("aborted\npen\nink\naborted\n");
+    }
+
+    // Returns once the partition has the outcome.
+    private void abort(String topic) throws Exception {
+        Properties settings = cluster.clientSettings();
+        settings.put("transactional.id", topic);
+        try (Clients java = Clients.connect(settings)) {
+            java.producer().initTransactions();
+            java.producer().beginTransaction();
+            long offset =
+                    java.producer().send(new ProducerRecord<>(topic, "aborted")).get().offset();
+            java.producer().abortTransaction();
+            Background.until(() -> java.appended(topic) > offset);
+        }
+    }
+
     @Test
     void kafkaPython() throws Exception {
         require("python3-kafka", PYTHON + " -c 'import kafka'");
@@ -268,6 +298,16 @@ final class OtherClientsTest {
         installKafkajs();
         assertThat(run("node", PROGRAMS + "round-trip.cjs", kcatFile))
                 .isEqualTo("4711 pen b\ncommitted 1\n");
+    }
+
+    @Test
+    void kafkajsCommitsAndAbortsTransactionsWithoutAWarning() throws Exception {
+        installKafkajs();
+        run(PROGLOG, "log", "create", "node-transactions");
+        Program node = start("", List.of("node", PROGRAMS + "transactions.cjs", kcatFile));
+
+        assertThat(node.result()).isEqualTo("pen\nink\ncommitted 4\n");
+        assertThat(node.complained()).doesNotContain("\"level\"");
     }
 
     @Test
