@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import proglog.bench.MachineInfo;
+import proglog.bench.ResultsTable;
 import proglog.bench.Scale;
 
 class CompareTableTest {
@@ -63,9 +64,13 @@ class CompareTableTest {
         assertThat(List.of(CompareTable.markdown(REPORT), SummaryTable.markdown(REPORT)))
                 .allSatisfy(table ->
                         assertThat(table)
-                                .contains("busy: other programs used up to 35 % of its CPU time.")
                                 .contains(
-                                        "\nKafka was still warming up, so its throughput may be"));
+                                        "busy: other programs used up to 35 % of its CPU"
+                                                + " time.")
+                                .contains(
+                                        "\n"
+                                                + "Kafka was still warming up, so its"
+                                                + " throughput may be"));
     }
 
     @Test
@@ -144,6 +149,16 @@ class CompareTableTest {
 
         assertThatThrownBy(() -> CompareReport.parse(other))
                 .hasMessage("the report is version 1 of storage, this is version 1 of compare");
+    }
+
+    @Test
+    void aRunOfTransactionsAloneHasItsOwnPlaceInThePage() throws Exception {
+        CompareReport published =
+                CompareReport.parse(Files.readString(Path.of("results-transactions.json")));
+        String page = Files.readString(Path.of("../../docs/performance.md"));
+
+        assertThat(ResultsTable.replace(page, published.title(), CompareTable.markdown(published)))
+                .isEqualTo(page);
     }
 
     @Test
