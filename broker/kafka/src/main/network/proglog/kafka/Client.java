@@ -22,7 +22,7 @@ final class Client {
     private final Channel channel;
     private final LogThrottle log;
     private final String address;
-    private final long connectedMillis = System.currentTimeMillis();
+    private final long connectedNanos = System.nanoTime();
     private volatile String principal = "an unknown client"; // set by identify
     private volatile boolean isKnown; // set once, by responded
     private ConnectionSlots.@Nullable Slot slot; // only for the event loop
@@ -46,8 +46,8 @@ final class Client {
         isKnown = true;
     }
 
-    long connectedMillis() {
-        return connectedMillis;
+    long connectedNanos() {
+        return connectedNanos;
     }
 
     String principal() {

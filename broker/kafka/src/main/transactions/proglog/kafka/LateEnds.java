@@ -31,13 +31,11 @@ final class LateEnds {
 
     /// Throws, and so closes `connection`, if its `EndTxn` may be older than the `ongoing`
     /// transaction.
-    static void requireTimely(Connection connection, TransactionState ongoing) {
-        // A time in the future is from an earlier coordinator's clock, and would reject every
-        // retry.
-        long began = ongoing.getBeganMillis();
-        boolean isOlder =
-                connection.client().connectedMillis() < began
-                        && began <= System.currentTimeMillis();
+    ///
+    /// @param beganNanos when this node learned of the transaction. The time in its state is of no
+    ///   use: it may be from another node's clock, or from before a jump of this one.
+    static void requireTimely(Connection connection, TransactionState ongoing, long beganNanos) {
+        boolean isOlder = connection.client().connectedNanos() - beganNanos < 0;
         if (isOlder
                 && !new Carried(ongoing)
                         .equals(connection.client().channel().attr(CARRIED).get())) {

@@ -178,10 +178,10 @@ record TransactionsApi(Topics topics) {
                                                             asked.producerEpoch()),
                                                     asked.committed(),
                                                     bumps,
-                                                    ongoing -> {
+                                                    (ongoing, began) -> {
                                                         if (!bumps) {
                                                             LateEnds.requireTimely(
-                                                                    connection, ongoing);
+                                                                    connection, ongoing, began);
                                                         }
                                                     },
                                                     deadline());

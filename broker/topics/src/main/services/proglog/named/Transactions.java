@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import proglog.Deadline;
@@ -104,21 +104,23 @@ public final class Transactions {
     /// Decides the transaction of `producer`, and returns the producer for the next one.
     ///
     /// @param bumps whether the producer expects a new epoch, as in KIP-890
-    /// @param check sees the producer's ongoing transaction before the decision, and may throw
+    /// @param check sees the ongoing transaction before the decision, with the `System.nanoTime` at
+    ///   which this node learned of it, and may throw
     public ProducerEpoch end(
             String id,
             ProducerEpoch producer,
             boolean commits,
             boolean bumps,
-            Consumer<TransactionState> check,
+            ObjLongConsumer<TransactionState> check,
             Deadline deadline) {
-        return calls.coordinator()
+        TransactionCoordinator coordinator = calls.coordinator();
+        return coordinator
                 .change(
                         id,
                         one -> {
                             if (Transaction.isOngoing(one.state())
                                     && one.state().getProducer().equals(producer)) {
-                                check.accept(one.state());
+                                check.accept(one.state(), coordinator.beganNanos(id));
                             }
                             return one.end(producer, commits, bumps);
                         },

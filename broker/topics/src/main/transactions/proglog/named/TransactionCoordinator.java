@@ -261,6 +261,11 @@ final class TransactionCoordinator {
         return rules(state).resolve(open);
     }
 
+    /// See [TransactionStore#beganNanos].
+    long beganNanos(String id) {
+        return store.beganNanos(id);
+    }
+
     /// The states of all ids, with every change before this call.
     List<TransactionState> all(Deadline deadline) {
         deadline.atMost(PATIENCE).await(host.raft().barrier());

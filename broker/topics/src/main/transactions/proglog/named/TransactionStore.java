@@ -25,6 +25,7 @@ final class TransactionStore {
     private final Consumer<Group> groups;
     private final Map<String, TransactionState> all = new ConcurrentHashMap<>();
     private final Map<String, TransactionState> unfinished = new ConcurrentHashMap<>();
+    private final Map<String, Long> beganNanos = new ConcurrentHashMap<>(); // of ongoing ones
     private volatile long bytes; // written by the thread that applies
 
     /// @param groups applies the offsets of a committed transaction to their group
@@ -45,6 +46,12 @@ final class TransactionStore {
     /// The ids whose transaction is ongoing or prepared.
     Collection<TransactionState> unfinished() {
         return Collections.unmodifiableCollection(unfinished.values());
+    }
+
+    /// The `System.nanoTime` at which this replica learned of the ongoing transaction of `id`; the
+    /// present one if there is no such transaction.
+    long beganNanos(String id) {
+        return beganNanos.getOrDefault(id, System.nanoTime());
     }
 
     /// About how much memory all ids take.
@@ -78,6 +85,11 @@ final class TransactionStore {
     private void put(TransactionState next) {
         long total = bytes + bytes(next) - bytes(find(next.getId()));
         bytes = total;
+        if (!Transaction.isOngoing(next)) {
+            beganNanos.remove(next.getId());
+        } else {
+            beganNanos.putIfAbsent(next.getId(), System.nanoTime());
+        }
         all.compute(
                 next.getId(), (_, _) -> next.getPhase() == Phase.PHASE_UNSPECIFIED ? null : next);
         unfinished.compute(
@@ -103,6 +115,7 @@ final class TransactionStore {
     void restore(byte[] snapshot) throws IOException {
         all.clear();
         unfinished.clear();
+        beganNanos.clear();
         bytes = 0;
         for (InputStream in = new ByteArrayInputStream(snapshot); in.available() > 0; ) {
             put(TransactionState.parseDelimitedFrom(in));
