@@ -4,9 +4,6 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,32 +22,21 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponsePartition;
 import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
-import org.apache.kafka.common.message.OffsetFetchRequestData;
-import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
-import org.apache.kafka.common.message.OffsetFetchResponseData;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.common.requests.OffsetFetchRequest;
-import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
-import proglog.named.GroupStore;
 import proglog.named.History;
 import proglog.named.Topics;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
 import proglog.security.Action;
 
-/// Stores, returns and deletes the offsets that groups commit. They are kept by the id of the
-/// partition, so a topic whose name is used again inherits none. Thread-safe.
+/// Stores and deletes the offsets that groups commit. They are kept by the id of the partition, so
+/// a topic whose name is used again inherits none. Thread-safe.
 record CommitsApi(Topics topics, Coordinator coordinator) {
 
-    private static final Commit NONE = Commit.newBuilder().setOffset(-1).setLeaderEpoch(-1).build();
-    private static final short HAS_GROUP_ERROR_FROM = 2;
-    private static final short HAS_GROUPS_FROM = 8;
+    static final Commit NONE = Commit.newBuilder().setOffset(-1).setLeaderEpoch(-1).build();
     private static final long BYTES_OF_A_COMMIT = 64; // without metadata
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
@@ -190,7 +176,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         }
     }
 
-    private static void await(CompletableFuture<?> done) {
+    static void await(CompletableFuture<?> done) {
         var _ = Deadline.after(Limits.PATIENCE).await(done);
     }
 
@@ -199,148 +185,6 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         return topics.partition(topic, partition)
                 .orElseThrow(() -> KafkaErrors.unknown(topics))
                 .getId();
-    }
-
-    OffsetFetchResponseData fetch(OffsetFetchRequestData asked, short version, Caller caller) {
-        if (version < HAS_GROUPS_FROM) {
-            return fetchOne(asked, version, caller);
-        }
-        Map<String, OffsetFetchResponseGroup> groups = new LinkedHashMap<>();
-        for (OffsetFetchRequestGroup group : asked.groups()) {
-            groups.computeIfAbsent(
-                    group.groupId(), _ -> fetch(group, asked.requireStable(), caller));
-        }
-        return new OffsetFetchResponseData().setGroups(List.copyOf(groups.values()));
-    }
-
-    // The library converts to and from the last version that has one group.
-    private OffsetFetchResponseGroup fetch(
-            OffsetFetchRequestGroup group, boolean requiresStable, Caller caller) {
-        if (group.memberId() != null || group.memberEpoch() >= 0) {
-            Errors error = KafkaErrors.ofGroup(() -> requireMember(group, caller)).error();
-            if (error != Errors.NONE) {
-                return new OffsetFetchResponseGroup()
-                        .setGroupId(group.groupId())
-                        .setErrorCode(error.code());
-            }
-        }
-        short version = HAS_GROUPS_FROM - 1;
-        var alone =
-                new OffsetFetchRequestData()
-                        .setGroups(List.of(group))
-                        .setRequireStable(requiresStable);
-        var asked = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
-        return new OffsetFetchResponse(fetchOne(asked, version, caller), version)
-                .group(group.groupId());
-    }
-
-    private void requireMember(OffsetFetchRequestGroup asked, Caller caller) {
-        caller.requireToSeeGroup(asked.groupId());
-        String id = Objects.requireNonNullElse(asked.memberId(), "");
-        var _ =
-                coordinator.with(led -> {
-                    new CommitFence(led, asked.groupId(), id, null, asked.memberEpoch())
-                            .requireMayFetch();
-                    return asked;
-                });
-    }
-
-    // A consumer that is told of no commit starts over, so the groups and the topics must be
-    // current.
-    private OffsetFetchResponseData fetchOne(
-            OffsetFetchRequestData asked, short version, Caller caller) {
-        Map<Long, Commit> commits = new HashMap<>();
-        Set<Long> pending = new HashSet<>();
-        Errors error =
-                KafkaErrors.ofGroup(
-                                () -> {
-                                    caller.requireToSeeGroup(asked.groupId());
-                                    GroupStore store = coordinator.with(Coordinator.Term::store);
-                                    await(store.consensus().barrier());
-                                    if (asked.requireStable()) {
-                                        pending.addAll(
-                                                topics.transactions()
-                                                        .pendingOffsets(asked.groupId()));
-                                    }
-                                    commits.putAll(
-                                            store.groups()
-                                                    .getOrDefault(
-                                                            asked.groupId(),
-                                                            Group.getDefaultInstance())
-                                                    .getCommitsMap());
-                                    KafkaErrors.requireCurrent(topics);
-                                })
-                        .error();
-        OffsetFetchResponseData response = new OffsetFetchResponseData().setErrorCode(error.code());
-        if (error != Errors.NONE && version >= HAS_GROUP_ERROR_FROM) {
-            return response;
-        }
-        wanted(asked, commits.keySet(), caller)
-                .forEach((topic, partitions) -> {
-                    Errors own =
-                            error == Errors.NONE
-                                    ? KafkaErrors.ofGroup(() -> caller.requireToSee(topic)).error()
-                                    : error;
-                    OffsetFetchResponseTopic ofTopic =
-                            new OffsetFetchResponseTopic().setName(topic);
-                    response.topics().add(ofTopic);
-                    for (int index : partitions) {
-                        boolean isPending =
-                                own == Errors.NONE
-                                        && topics.partition(topic, index)
-                                                .filter(partition ->
-                                                        pending.contains(partition.getId()))
-                                                .isPresent();
-                        Commit commit =
-                                topics.partition(topic, index)
-                                        .filter(_ -> own == Errors.NONE && !isPending)
-                                        .filter(partition -> commits.containsKey(partition.getId()))
-                                        .map(partition ->
-                                                History.of(partition)
-                                                        .current(
-                                                                commits.getOrDefault(
-                                                                        partition.getId(), NONE)))
-                                        .orElse(NONE);
-                        ofTopic.partitions()
-                                .add(
-                                        new OffsetFetchResponsePartition()
-                                                .setPartitionIndex(index)
-                                                .setCommittedOffset(commit.getOffset())
-                                                .setCommittedLeaderEpoch(commit.getLeaderEpoch())
-                                                .setMetadata(commit.getMetadata())
-                                                .setErrorCode(
-                                                        (isPending
-                                                                        ? Errors
-                                                                                .UNSTABLE_OFFSET_COMMIT
-                                                                        : own)
-                                                                .code()));
-                    }
-                });
-        return response;
-    }
-
-    // Without topics, the request asks for all that have a commit.
-    private Map<String, Set<Integer>> wanted(
-            OffsetFetchRequestData asked, Set<Long> committed, Caller caller) {
-        Map<String, Set<Integer>> wanted = new LinkedHashMap<>();
-        if (asked.topics() != null) {
-            asked.topics()
-                    .forEach(topic ->
-                            wanted.computeIfAbsent(topic.name(), _ -> new LinkedHashSet<>())
-                                    .addAll(topic.partitionIndexes()));
-            return wanted;
-        }
-        topics.all()
-                .forEach((topic, partitions) -> {
-                    for (int partition = 0; partition < partitions.size(); partition++) {
-                        if (committed.contains(partitions.get(partition).getId())
-                                && caller.sees(topic)) {
-                            wanted.computeIfAbsent(topic, _ -> new LinkedHashSet<>())
-                                    .add(partition);
-                        }
-                    }
-                });
-        return wanted;
     }
 
     OffsetDeleteResponseData delete(OffsetDeleteRequestData asked, Caller caller) {

@@ -88,6 +88,7 @@ final class Apis implements RequestHandler {
     private final GroupsApi groups;
     private final EpochGroupsApi epochGroups;
     private final CommitsApi commits;
+    private final OffsetFetchApi offsetFetch;
     private final TransactionsApi transactions;
     private final TransactionOffsetsApi transactionOffsets;
     private final TopicsApi topics;
@@ -112,6 +113,7 @@ final class Apis implements RequestHandler {
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         epochGroups = new EpochGroupsApi(all, coordinator);
         commits = new CommitsApi(all, coordinator);
+        offsetFetch = new OffsetFetchApi(all, coordinator);
         transactions = new TransactionsApi(all);
         transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits);
         topics = new TopicsApi(all, Math.max(1, autoCreated));
@@ -276,7 +278,8 @@ final class Apis implements RequestHandler {
             case DescribeGroupsRequestData asked -> groups.describe(asked, caller);
             case DeleteGroupsRequestData asked -> groups.delete(asked, caller);
             case OffsetCommitRequestData asked -> commits.commit(asked, request.version(), caller);
-            case OffsetFetchRequestData asked -> commits.fetch(asked, request.version(), caller);
+            case OffsetFetchRequestData asked ->
+                    offsetFetch.fetch(asked, request.version(), caller);
             case OffsetDeleteRequestData asked -> commits.delete(asked, caller);
             case CreateTopicsRequestData asked -> topics.create(asked, caller);
             case CreatePartitionsRequestData asked -> topics.grow(asked, caller);

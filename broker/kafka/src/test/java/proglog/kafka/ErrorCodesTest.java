@@ -260,7 +260,8 @@ final class ErrorCodesTest {
         assertThat(commit("", -1, "")).isEqualTo(Errors.NONE);
 
         var fetched =
-                commits.fetch(new OffsetFetchRequestData().setTopics(null), (short) 7, ANYONE);
+                new OffsetFetchApi(commits.topics(), commits.coordinator())
+                        .fetch(new OffsetFetchRequestData().setTopics(null), (short) 7, ANYONE);
         assertThat(fetched.topics().getFirst().partitions().getFirst().committedOffset()).isOne();
         assertThat(
                         Errors.forCode(
