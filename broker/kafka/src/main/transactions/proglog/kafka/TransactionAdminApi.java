@@ -1,7 +1,5 @@
 package proglog.kafka;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -108,13 +106,9 @@ record TransactionAdminApi(Topics topics) {
 
     private static Predicate<String> pattern(ListTransactionsRequestData asked) {
         String pattern = asked.transactionalIdPattern();
-        try {
-            return pattern == null || pattern.isEmpty()
-                    ? _ -> true
-                    : Pattern.compile(pattern)::matches;
-        } catch (PatternSyntaxException malformed) {
-            throw Errors.INVALID_REGULAR_EXPRESSION.exception(malformed.getMessage());
-        }
+        return pattern == null || pattern.isEmpty()
+                ? _ -> true
+                : ClientPattern.compile(pattern)::matches;
     }
 
     DescribeTransactionsResponseData describe(
