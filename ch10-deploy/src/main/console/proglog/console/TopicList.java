@@ -119,7 +119,7 @@ record TopicList(
     private static List<Risk> risks(Stream<LogInfo> logs) {
         Map<String, Risk> byText = new LinkedHashMap<>();
         for (LogInfo log : logs.toList()) {
-            for (String text : log.getRisksList()) {
+            for (String text : List.copyOf(log.getRisksList())) {
                 byText.computeIfAbsent(text, _ -> new Risk(text, new ArrayList<>()))
                         .partitions()
                         .add(log.getName());

@@ -18,10 +18,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import proglog.HostPort;
 import proglog.named.NamedLogs;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Decides whether a stopping node gives up its replicas. Kubernetes sends the same signal for a
 /// restart and for a scale-down, so a pod asks it for the size of its StatefulSet. Immutable.
@@ -63,7 +64,7 @@ record Departure(AgentConfig config) {
             return isSurplus;
         } catch (IOException
                 | GeneralSecurityException
-                | JacksonException
+                | YamlEngineException
                 | IllegalArgumentException failure) {
             logger.warn(
                     "this node keeps its replicas, because Kubernetes does not say whether it is"
@@ -96,7 +97,13 @@ record Departure(AgentConfig config) {
         call.setRequestProperty(
                 "Authorization", "Bearer " + Files.readString(account.resolve("token")).strip());
         try (InputStream body = call.getInputStream()) {
-            return JsonMapper.shared().readTree(body).at("/spec/replicas").asInt(0);
+            // JSON is YAML.
+            Object scaled = new Load(LoadSettings.builder().build()).loadFromInputStream(body);
+            return scaled instanceof Map<?, ?> all
+                            && all.get("spec") instanceof Map<?, ?> spec
+                            && spec.get("replicas") instanceof Integer size
+                    ? size
+                    : 0;
         }
     }
 

@@ -49,8 +49,10 @@ record RebalanceCancellation(CancelResponse done) {
                     "%s stays on %s, and does not move to %s"
                             .formatted(move.getLog(), move.getFrom(), move.getTo()));
         }
-        done.getMovingList().forEach(partition -> lines.add(partition + " goes on moving"));
-        done.getDrainedList().forEach(node -> lines.add(node + " is no longer draining"));
+        List.copyOf(done.getMovingList())
+                .forEach(partition -> lines.add(partition + " goes on moving"));
+        List.copyOf(done.getDrainedList())
+                .forEach(node -> lines.add(node + " is no longer draining"));
         lines.add(
                 lines.isEmpty()
                         ? "no replica is moving and no node is draining in " + cluster
@@ -61,8 +63,8 @@ record RebalanceCancellation(CancelResponse done) {
     ObjectNode json(String cluster) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("cluster", cluster);
         RebalancePlan.add(done.getUndoneList(), json.putArray("undone"));
-        done.getMovingList().forEach(json.putArray("moving")::add);
-        done.getDrainedList().forEach(json.putArray("noLongerDraining")::add);
+        List.copyOf(done.getMovingList()).forEach(json.putArray("moving")::add);
+        List.copyOf(done.getDrainedList()).forEach(json.putArray("noLongerDraining")::add);
         return json;
     }
 }

@@ -83,10 +83,10 @@ record RebalancePlan(RebalanceResponse plan) {
                             .put("bytes", node.getBytes())
                             .put("plannedBytes", node.getPlannedBytes())
                             .put("draining", node.getIsDraining());
-            node.getDifferencesList().forEach(one.putArray("differences")::add);
+            List.copyOf(node.getDifferencesList()).forEach(one.putArray("differences")::add);
         }
         add(plan.getMovesList(), json.putArray("moves"));
-        plan.getMovingList().forEach(json.putArray("moving")::add);
+        List.copyOf(plan.getMovingList()).forEach(json.putArray("moving")::add);
         return json.put("leaderChanges", plan.getLeaderChanges());
     }
 

@@ -59,7 +59,7 @@ final class LogTables {
     static List<String> risks(List<LogInfo> logs) {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (LogInfo log : logs) {
-            for (String risk : log.getRisksList()) {
+            for (String risk : List.copyOf(log.getRisksList())) {
                 names.computeIfAbsent(risk, _ -> new ArrayList<>()).add(log.getName());
             }
         }
@@ -84,7 +84,7 @@ final class LogTables {
         facts.add(List.of("keeps", kept(log)));
         facts.add(List.of("files", "logs/" + HexFormat.of().toHexDigits(log.getId())));
         settings(log).forEach(setting -> facts.add(List.of("config", setting)));
-        log.getRisksList().forEach(risk -> facts.add(List.of("at risk", risk)));
+        List.copyOf(log.getRisksList()).forEach(risk -> facts.add(List.of("at risk", risk)));
         facts.print(out);
         out.println();
         Table replicas = new Table("node", "role", "next", "problem");

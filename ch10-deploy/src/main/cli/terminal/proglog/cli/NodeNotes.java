@@ -11,7 +11,7 @@ record NodeNotes(List<NodeNote> notes) {
 
     void print(PrintWriter out) {
         for (NodeNote note : notes) {
-            note.getDifferencesList()
+            List.copyOf(note.getDifferencesList())
                     .forEach(text -> out.println("warning: " + VisibleText.line(text)));
             if (note.getIsDraining()) {
                 out.println(

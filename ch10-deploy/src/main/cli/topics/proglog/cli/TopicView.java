@@ -146,7 +146,7 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
             json.put("first", one.isKnown() ? (Long) one.log.getFirst() : null);
             json.put("next", one.isKnown() ? (Long) one.log.getNext() : null);
             json.put("bytes", one.isKnown() ? (Long) one.log.getBytes() : null);
-            one.log.getRisksList().forEach(json.putArray("risks")::add);
+            List.copyOf(one.log.getRisksList()).forEach(json.putArray("risks")::add);
             OpenTransactions.add(one.log, json);
         }
         return topic.toString();

@@ -6,6 +6,7 @@ import io.grpc.protobuf.StatusProto;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import proglog.Deadline;
@@ -102,7 +103,7 @@ final class ClusterAccess implements AutoCloseable {
                             failure)
                     : explained(failure);
         }
-        changed.getWarningsList().forEach(warning -> note("warning: " + warning));
+        List.copyOf(changed.getWarningsList()).forEach(warning -> note("warning: " + warning));
         if (changed.getLaggingNodesCount() > 0) {
             throw new OutcomeUnknownException(
                     "%s has stored the change, but these nodes do not use it yet: %s"
