@@ -165,7 +165,7 @@ final class Connection implements FrameReader.Receiver {
 
     private void report(ApiError error) {
         client.report(
-                "rejecting a %s request".formatted(handled.name),
+                "rejecting the %s request".formatted(handled.name),
                 "%s: %s".formatted(error.error(), error.messageWithFallback()));
     }
 

@@ -194,7 +194,7 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
                 LogText.of(object),
                 HostPort.of(address));
         return rejection.exception(
-                "permission denied; the ACL needs a line like: p, %s, %s, %s"
+                "permission denied; grant it with proglog acl add, or a policy line like: p, %s, %s, %s"
                         .formatted(subject, LogText.of(object), advised));
     }
 }
