@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
-import proglog.kafka.TopicView.Topic;
+import proglog.kafka.TopicLayout.Topic;
 
 /// The ways to divide partitions among members. Each gives every partition to one subscriber of its
 /// topic, and changes nothing when it gets its own result as the previous assignment.

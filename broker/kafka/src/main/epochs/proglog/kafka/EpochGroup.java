@@ -76,7 +76,7 @@ final class EpochGroup {
     ///
     /// @param room throws unless the group may grow by that many bytes
     ConsumerGroupHeartbeatResponseData heartbeat(
-            Heartbeat heartbeat, TopicView topics, LongConsumer room, long now) {
+            Heartbeat heartbeat, TopicLayout topics, LongConsumer room, long now) {
         var response = new ConsumerGroupHeartbeatResponseData().setMemberId(heartbeat.memberId());
         if (heartbeat.epoch() < Heartbeat.JOINS) {
             leave(heartbeat, now);
@@ -100,7 +100,7 @@ final class EpochGroup {
 
     // Not every client detects truncation, so a member that was reading a partition when it was
     // recovered must return to its committed offsets. It owns its partitions until it rejoins.
-    private EpochMember resume(Heartbeat heartbeat, TopicView topics, LongConsumer room) {
+    private EpochMember resume(Heartbeat heartbeat, TopicLayout topics, LongConsumer room) {
         EpochMember member = member(heartbeat.memberId(), heartbeat.asked().instanceId());
         member.requireEpoch(heartbeat);
         if (member.readsLostRecords(topics)) {
@@ -111,7 +111,7 @@ final class EpochGroup {
         return member;
     }
 
-    private EpochMember join(Heartbeat heartbeat, TopicView topics, LongConsumer room, long now) {
+    private EpochMember join(Heartbeat heartbeat, TopicLayout topics, LongConsumer room, long now) {
         String id = heartbeat.memberId();
         Optional<EpochMember> former =
                 ofInstance(heartbeat.asked().instanceId()).or(() -> find(id));
@@ -176,7 +176,8 @@ final class EpochGroup {
     }
 
     // Returns whether the partitions that are assigned to the member have changed.
-    private boolean reconcile(EpochMember member, Heartbeat heartbeat, TopicView topics, long now) {
+    private boolean reconcile(
+            EpochMember member, Heartbeat heartbeat, TopicLayout topics, long now) {
         if (hasArrived(member)) {
             return false;
         }

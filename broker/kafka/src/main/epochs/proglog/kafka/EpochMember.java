@@ -97,7 +97,7 @@ final class EpochMember {
     }
 
     /// Whether a partition was recovered after the member got it.
-    boolean readsLostRecords(TopicView topics) {
+    boolean readsLostRecords(TopicLayout topics) {
         return !topics.logEpochs().isEmpty()
                 && owned().stream()
                         .anyMatch(key ->

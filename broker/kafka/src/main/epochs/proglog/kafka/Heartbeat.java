@@ -31,7 +31,7 @@ record Heartbeat(
     /// Everything on which the topics of a pattern depend.
     ///
     /// @param rules the generation of the ACL
-    record Search(String pattern, TopicView topics, long rules) {}
+    record Search(String pattern, TopicLayout topics, long rules) {}
 
     /// @param topics the names that `search` has found, and that the member may see
     record Matches(Search search, List<String> topics) {}

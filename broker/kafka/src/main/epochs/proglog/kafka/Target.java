@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import proglog.kafka.TopicView.Topic;
+import proglog.kafka.TopicLayout.Topic;
 
 /// The assignment towards which the members of an [EpochGroup] move. Not thread-safe.
 ///
@@ -30,7 +30,7 @@ final class Target {
     private Map<String, Set<PartitionKey>> shares = new HashMap<>(); // none is empty
     private int epoch;
     private long partitions;
-    private Optional<TopicView> basis = Optional.empty();
+    private Optional<TopicLayout> basis = Optional.empty();
 
     Target(int epoch, Collection<EpochMember> members) {
         this.epoch = epoch;
@@ -54,7 +54,10 @@ final class Target {
     ///
     /// @param room throws unless the group may grow by that many bytes
     int update(
-            int groupEpoch, Collection<EpochMember> members, TopicView topics, LongConsumer room) {
+            int groupEpoch,
+            Collection<EpochMember> members,
+            TopicLayout topics,
+            LongConsumer room) {
         if (groupEpoch == epoch && basis.equals(Optional.of(topics))) {
             basis = Optional.of(topics); // the same object makes the next comparison quick
             return groupEpoch;
@@ -74,7 +77,7 @@ final class Target {
     }
 
     private static SequencedMap<Topic, List<String>> subscribers(
-            Collection<EpochMember> members, TopicView topics) {
+            Collection<EpochMember> members, TopicLayout topics) {
         SequencedMap<Topic, List<String>> subscribers =
                 new TreeMap<>(Comparator.comparing(Topic::id));
         for (EpochMember member : members.stream().sorted(ORDER).toList()) {

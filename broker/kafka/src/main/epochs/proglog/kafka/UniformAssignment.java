@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import proglog.kafka.TopicView.Topic;
+import proglog.kafka.TopicLayout.Topic;
 
 /// One run of [Assignor#UNIFORM]. Not thread-safe.
 ///

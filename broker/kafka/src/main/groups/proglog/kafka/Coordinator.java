@@ -233,7 +233,7 @@ final class Coordinator implements AutoCloseable {
         }
 
         /// The topics, as far as this node knows.
-        TopicView topics() {
+        TopicLayout topics() {
             return known.topics();
         }
 

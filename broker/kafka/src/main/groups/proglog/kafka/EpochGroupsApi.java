@@ -222,7 +222,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
                                 .toList());
     }
 
-    private static Member describe(EpochMember member, Target target, TopicView topics) {
+    private static Member describe(EpochMember member, Target target, TopicLayout topics) {
         RosterMember profile = member.profile;
         return new Member()
                 .setMemberId(member.id())
@@ -242,7 +242,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
         return text.isEmpty() ? null : text;
     }
 
-    private static Assignment assignment(Collection<PartitionKey> partitions, TopicView topics) {
+    private static Assignment assignment(Collection<PartitionKey> partitions, TopicLayout topics) {
         Assignment assignment = new Assignment();
         PartitionKey.byTopic(partitions)
                 .forEach((id, indexes) -> {

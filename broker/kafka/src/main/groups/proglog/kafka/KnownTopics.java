@@ -19,11 +19,11 @@ final class KnownTopics {
     private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);
 
     private Optional<CatalogueState> catalogue = Optional.empty();
-    private TopicView topics = TopicView.NONE;
+    private TopicLayout topics = TopicLayout.NONE;
     private Map<Long, Integer> epochs = Map.of();
 
     /// The same object for as long as no topic changes.
-    TopicView topics() {
+    TopicLayout topics() {
         return topics;
     }
 
@@ -40,7 +40,7 @@ final class KnownTopics {
             return;
         }
         catalogue = Optional.of(latest);
-        TopicView view = TopicView.of(Topics.all(latest));
+        TopicLayout view = TopicLayout.of(Topics.all(latest));
         topics = view.equals(topics) ? topics : view;
         List<LogState> recovered =
                 latest.getLogsMap().values().stream()

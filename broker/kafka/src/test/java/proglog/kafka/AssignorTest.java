@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import proglog.kafka.TopicView.Topic;
+import proglog.kafka.TopicLayout.Topic;
 
 final class AssignorTest {
 

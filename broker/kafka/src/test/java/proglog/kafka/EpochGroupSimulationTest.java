@@ -56,7 +56,7 @@ final class EpochGroupSimulationTest {
         private final ScriptedGroups log = new ScriptedGroups();
         private final Map<String, Integer> counts = new HashMap<>(Map.of("a", 4, "b", 3));
         private final List<Consumer> consumers = new ArrayList<>();
-        private TopicView topics = Heartbeats.topics(counts);
+        private TopicLayout topics = Heartbeats.topics(counts);
         private EpochGroups groups = new EpochGroups(log.store(), 1, 0);
         private long now;
         private int ids;

@@ -22,7 +22,7 @@ import proglog.named.v1.RosterMember;
 /// The static member ann has the epoch 2, and both partitions of the topic orders.
 final class EpochGroupTest {
 
-    private TopicView topics = Heartbeats.topics(Map.of("orders", 2));
+    private TopicLayout topics = Heartbeats.topics(Map.of("orders", 2));
     private EpochGroup group = new EpochGroup(Roster.getDefaultInstance(), 0);
     private long now;
     private final Set<PartitionKey> both = assigned(send(join("ann", "orders").setInstanceId("i")));
@@ -169,7 +169,7 @@ final class EpochGroupTest {
                 partitions.get(index).toBuilder()
                         .addRecoveries(Recovery.newBuilder().setEpoch(9))
                         .build());
-        topics = TopicView.of(Map.of("orders", partitions));
+        topics = TopicLayout.of(Map.of("orders", partitions));
 
         assertThat(error(plain("ann", 3))).isEqualTo(Errors.FENCED_MEMBER_EPOCH);
         assertThat(send(plain("bob", 3)).assignment()).isNull();

@@ -59,10 +59,10 @@ final class Heartbeats {
     }
 
     /// Topics with these numbers of partitions.
-    static TopicView topics(Map<String, Integer> counts) {
+    static TopicLayout topics(Map<String, Integer> counts) {
         Map<String, List<LogState>> all = new HashMap<>();
         counts.forEach((name, count) -> all.put(name, partitions(name, count)));
-        return TopicView.of(all);
+        return TopicLayout.of(all);
     }
 
     static List<LogState> partitions(String topic, int count) {

@@ -7,25 +7,25 @@ import org.apache.kafka.common.Uuid;
 import proglog.named.History;
 import proglog.named.v1.LogState;
 
-/// What groups need to know of all topics. A change of replicas or settings gives an equal view.
+/// What groups need to know of all topics. A change of replicas or settings gives an equal one.
 /// Immutable.
 ///
 /// @param keys of all partitions, by their ids
 /// @param logEpochs of the partitions that were ever recovered
-record TopicView(
+record TopicLayout(
         Map<String, Topic> byName,
         Map<Uuid, String> names,
         Map<Long, PartitionKey> keys,
         Map<PartitionKey, Integer> logEpochs) {
 
-    static final TopicView NONE = of(Map.of());
+    static final TopicLayout NONE = of(Map.of());
 
     record Topic(Uuid id, int partitions) {}
 
     /// @param topics the partitions of each topic, by its name
-    static TopicView of(Map<String, List<LogState>> topics) {
+    static TopicLayout of(Map<String, List<LogState>> topics) {
         var view =
-                new TopicView(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
+                new TopicLayout(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
         topics.forEach((name, partitions) -> {
             Uuid id = TopicIds.of(partitions);
             view.byName.put(name, new Topic(id, partitions.size()));
