@@ -54,7 +54,9 @@ final class KilledNodeTest {
     void start() throws IOException {
         agents = TestAgents.in(folder);
         kafka = new TestKafka(agents, List.of("a", "b", "c"));
-        agents.settings("a").put(Setting.KAFKA_AUTO_CREATE, "1");
+        // A node whose setting differed from the others' would not stay the preferred leader.
+        List.of("a", "b", "c", "d")
+                .forEach(node -> agents.settings(node).put(Setting.KAFKA_AUTO_CREATE, "1"));
         process = ServeProcess.start(folder, List.of(), agents.settings("a"));
     }
 
