@@ -22,6 +22,7 @@ names:
   The Apache License, Version 2.0: Apache-2.0
   The Apache Software License, Version 2.0: Apache-2.0
   Bouncy Castle Licence: Bouncy-Castle
+  Go License: BSD-3-Clause
   BSD License 3: BSD-3-Clause
   3-Clause BSD License: BSD-3-Clause
   New BSD License: BSD-3-Clause
