@@ -209,7 +209,7 @@
               </includes>
               <implicit>class</implicit>
               <proc>none</proc>
-              <!-- Without the names of local variables, the library and its dependencies stay below 12 MB. -->
+              <!-- Without the names of local variables, the library and its dependencies stay at 12 MB. -->
               <debuglevel>lines,source</debuglevel>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>

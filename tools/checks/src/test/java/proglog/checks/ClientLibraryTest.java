@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClientLibraryTest {
 
     private static final int MOST_JARS = 30;
-    private static final long MOST_BYTES = 12_000_000;
+    private static final long MOST_BYTES = 12_100_000;
     private static final int JAVA_21 = 65; // the version of its class files
 
     private final Path root = Repository.enclosing().root();

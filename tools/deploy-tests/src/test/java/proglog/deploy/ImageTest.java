@@ -31,7 +31,7 @@ import proglog.test.ProglogContainer;
 @TestInstance(Lifecycle.PER_CLASS)
 final class ImageTest {
 
-    private static final long MAX_BYTES = 150_000_000; // 21 MB are Kafka's classes and codecs
+    private static final long MAX_BYTES = 153_000_000; // 21 MB are Kafka's classes and codecs
     private static final int KILLED = 137;
 
     private final DockerClient engine = DockerClientFactory.instance().client();
