@@ -152,6 +152,8 @@ final class KafkaApplicationsTest {
             Background.until(() ->
                     task.consumer().poll(Duration.ofMillis(50)).isEmpty()
                             && !task.consumer().assignment().isEmpty());
+            // Otherwise committed() could return the response to the request that poll has begun.
+            assertThat(task.consumer().position(rows)).isZero();
             task.producer().initTransactions();
             long offset = 0;
             for (var group : List.of(withoutMember, task.consumer().groupMetadata())) {
