@@ -159,9 +159,8 @@ final class KafkaTransactionsTest {
                     .endsWith("open");
             assertThat(
                             admin.describeTransactions(List.of(name))
-                                    .all()
+                                    .description(name)
                                     .get()
-                                    .get(name)
                                     .producerEpoch())
                     .as("a new epoch for each transaction")
                     .isEqualTo(6);
@@ -213,8 +212,9 @@ final class KafkaTransactionsTest {
             agents.stop(first);
             producer.commitTransaction();
 
-            assertThat(consumer.committed(Set.of(partition(0))).get(partition(0)).offset())
-                    .isEqualTo(7);
+            assertThat(consumer.committed(Set.of(partition(0))).values())
+                    .map(OffsetAndMetadata::offset)
+                    .containsExactly(7L);
             assertThat(committed(0)).containsExactly("committed").isEqualTo(committed(1));
             agents.start(first);
             TestLogs.awaitLedBy(root, "kafka:groups", first);
@@ -229,12 +229,11 @@ final class KafkaTransactionsTest {
     void anOperatorFindsAnOpenTransactionAndAbortsItInAllPartitions() throws Exception {
         try (var producer = producer(120_000)) {
             write(producer, "stuck");
-            var described = admin.describeTransactions(List.of(name)).all().get().get(name);
+            var described = admin.describeTransactions(List.of(name)).description(name).get();
             ProducerState writer =
                     admin.describeProducers(List.of(partition(0)))
-                            .all()
+                            .partitionResult(partition(0))
                             .get()
-                            .get(partition(0))
                             .activeProducers()
                             .getFirst();
             assertThat(described.topicPartitions()).containsOnly(partition(0), partition(1));

@@ -75,7 +75,10 @@ final class RewrittenHistoryTest {
             before.beginTransaction();
             send(before, "undecided", 2);
             long producerId =
-                    admin.describeTransactions(List.of("app")).all().get().get("app").producerId();
+                    admin.describeTransactions(List.of("app"))
+                            .description("app")
+                            .get()
+                            .producerId();
             Backup.write(root.channel(), backup);
             restore(backup, "first");
 
@@ -91,9 +94,8 @@ final class RewrittenHistoryTest {
             after.initTransactions();
             assertThat(
                             admin.describeTransactions(List.of("app"))
-                                    .all()
+                                    .description("app")
                                     .get()
-                                    .get("app")
                                     .producerId())
                     .isNotEqualTo(producerId);
         }

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -205,10 +206,10 @@ final class StoredAccessTest {
         var results =
                 root.createAcls(Stream.concat(Stream.of(sound), others.stream()).toList()).values();
 
-        assertThat(results.get(sound).get()).isNull();
+        assertThat(Objects.requireNonNull(results.get(sound)).get()).isNull();
         assertThat(others)
                 .allSatisfy(one ->
-                        assertThatThrownBy(results.get(one)::get)
+                        assertThatThrownBy(Objects.requireNonNull(results.get(one))::get)
                                 .hasCauseInstanceOf(InvalidRequestException.class));
         assertThatThrownBy(
                         root.deleteAcls(List.of(allow("root", "*", AclOperation.READ).toFilter()))
@@ -229,7 +230,9 @@ final class StoredAccessTest {
             try (var sending =
                     Background.start(() -> {
                         while (!isDone.get()) {
-                            used.get().send(new ProducerRecord<>("shop", "x")).get();
+                            Objects.requireNonNull(used.get())
+                                    .send(new ProducerRecord<>("shop", "x"))
+                                    .get();
                             sent.incrementAndGet();
                         }
                         return sent.get();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.grpc.Status;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -48,7 +49,7 @@ final class RisksTest {
     }
 
     private void change(String node, Consumer<NodeReport.Builder> change) {
-        NodeReport.Builder report = reports.get(node).toBuilder();
+        NodeReport.Builder report = Objects.requireNonNull(reports.get(node)).toBuilder();
         change.accept(report);
         reports.put(node, report.build());
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -109,9 +110,9 @@ final class TransactionSide implements AutoCloseable {
         AtomicReference<ApiMessage> response = new AtomicReference<>();
         Background.until(() -> {
             response.set(own.call(request, version));
-            return errors(response.get()).noneMatch(RETRIED::contains);
+            return errors(Objects.requireNonNull(response.get())).noneMatch(RETRIED::contains);
         });
-        return response.get();
+        return Objects.requireNonNull(response.get());
     }
 
     private static Stream<Errors> errors(ApiMessage response) {
@@ -248,9 +249,9 @@ final class TransactionSide implements AutoCloseable {
                     ((DescribeTransactionsResponseData) call(request, 0))
                             .transactionStates()
                             .getFirst());
-            return !state.get().transactionState().startsWith("Prepare");
+            return !Objects.requireNonNull(state.get()).transactionState().startsWith("Prepare");
         });
-        return state.get();
+        return Objects.requireNonNull(state.get());
     }
 
     /// @param hidden a topic that is left out
