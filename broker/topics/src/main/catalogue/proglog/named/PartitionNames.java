@@ -5,8 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import proglog.grpc.RejectedException;
 import proglog.named.v1.LogState;
 import proglog.security.Authorizer;
@@ -30,8 +28,8 @@ final class PartitionNames {
                     "__share_group_state",
                     "__cluster_metadata");
 
-    private static final Pattern TOPIC = Pattern.compile("(?!\\.\\.?$)[-A-Za-z0-9._]{1,249}");
-    private static final Pattern PARTITION = Pattern.compile("([^:]+):([1-9]\\d{0,3})");
+    private static final int MAX_TOPIC_CHARACTERS = 249;
+    private static final int MAX_INDEX_DIGITS = 4;
 
     /// Orders partitions by topic, and `orders:2` before `orders:10`.
     static final Comparator<String> ORDER =
@@ -39,8 +37,24 @@ final class PartitionNames {
 
     private PartitionNames() {}
 
+    // Requests and comparators call this class for each partition, so it uses no regular
+    // expression.
     static boolean isTopic(String name) {
-        return TOPIC.matcher(name).matches();
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+            if (!isLetter && !isDigit(c) && c != '.' && c != '-' && c != '_') {
+                return false;
+            }
+        }
+        return !name.isEmpty()
+                && name.length() <= MAX_TOPIC_CHARACTERS
+                && !name.equals(".")
+                && !name.equals("..");
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
     }
 
     static void require(String name) {
@@ -64,8 +78,7 @@ final class PartitionNames {
 
     /// The topic of which `name` is a partition.
     static String topic(String name) {
-        Matcher further = PARTITION.matcher(name);
-        return further.matches() ? further.group(1) : name;
+        return index(name) == 0 ? name : name.substring(0, name.indexOf(':'));
     }
 
     /// The object of `name` in the ACL.
@@ -75,8 +88,17 @@ final class PartitionNames {
 
     /// The index of the partition `name` in its topic.
     static int index(String name) {
-        Matcher further = PARTITION.matcher(name);
-        return further.matches() ? Integer.parseInt(further.group(2)) : 0;
+        int first = name.indexOf(':') + 1;
+        int digits = name.length() - first;
+        if (first < 2 || digits < 1 || digits > MAX_INDEX_DIGITS || name.charAt(first) == '0') {
+            return 0;
+        }
+        for (int i = first; i < name.length(); i++) {
+            if (!isDigit(name.charAt(i))) {
+                return 0;
+            }
+        }
+        return Integer.parseInt(name, first, name.length(), 10);
     }
 
     static String of(String topic, int index) {

@@ -15,6 +15,15 @@ record Rejection(String code, String text) {
         return Status.FAILED_PRECONDITION.withDescription(reason).asRuntimeException();
     }
 
+    /// A [#failedPrecondition] because the nodes have as many replicas as they may. Its cause tells
+    /// Kafka's port that a retry is of no use.
+    static RuntimeException noRoom(String reason) {
+        return Status.FAILED_PRECONDITION
+                .withDescription(reason)
+                .withCause(new RejectedException("POLICY_VIOLATION", reason))
+                .asRuntimeException();
+    }
+
     RejectedException exception() {
         return new RejectedException(code, text);
     }

@@ -14,10 +14,10 @@ final class Advice {
     /// For a cluster of `nodes` that has reached `max-log-copies`.
     static String forRoom(List<ClusterNode> nodes) {
         return isDev(nodes)
-                ? "delete a topic, or start proglog dev with a higher PROGLOG_MAX_LOG_COPIES (up to"
-                        + " 999)"
-                : "delete a topic, add nodes, or raise max-log-copies (up to 999) and restart the"
-                        + " nodes";
+                ? "delete a topic, or start proglog dev with a larger heap or a higher"
+                        + " PROGLOG_MAX_LOG_COPIES"
+                : "delete a topic, add nodes, or raise max-log-copies, which by default follows"
+                        + " from the heap, and restart the nodes";
     }
 
     /// Rejects the move of a replica if the cluster of `nodes` can never have another node.

@@ -2,7 +2,6 @@ package proglog.named;
 
 import java.util.Optional;
 import java.util.function.Function;
-import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 
@@ -15,25 +14,17 @@ record DiskRoom(Function<String, Optional<NodeReport>> reports) {
     /// What a replica without records takes, reserved and preallocated.
     static final long EMPTY_REPLICA_BYTES = 3L << 20;
 
-    /// Whether `node` has room for `partition`, beside the replicas in `all` that it still copies.
-    boolean fits(String node, LogState partition, CatalogueState all) {
+    /// Whether `node` has room for `partition`, beside the `arriving` bytes that it still copies.
+    boolean fits(String node, LogState partition, long arriving) {
         NodeReport said = reports.apply(node).orElse(NodeReport.getDefaultInstance());
         if (!said.hasSpareBytes()) {
             return !said.hasRoomBytes() || said.getRoomBytes() >= EMPTY_REPLICA_BYTES;
         }
-        long arriving =
-                all.getLogsMap().values().stream()
-                        .filter(other ->
-                                Assignments.on(other, node)
-                                        .filter(one ->
-                                                !Assignments.votes(one) && !one.getIsLeaving())
-                                        .isPresent())
-                        .mapToLong(other -> lack(node, other))
-                        .sum();
         return arriving + lack(node, partition) <= said.getSpareBytes();
     }
 
-    private long lack(String node, LogState partition) {
+    /// How many more bytes `node` needs for a complete replica of `partition`.
+    long lack(String node, LogState partition) {
         ReplicaSet replicas = new ReplicaSet(partition, reports);
         long bytes =
                 partition.getCopiesList().stream()

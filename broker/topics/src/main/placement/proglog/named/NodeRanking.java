@@ -4,7 +4,7 @@ import java.util.Comparator;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 
-/// Orders the nodes by how well they suit `partition`, the best first. Immutable.
+/// Orders the nodes by how well they suit `partition`, the best first.
 record NodeRanking(Placement placement, LogState partition) {
 
     /// The order of the nodes' names for one more replica.
@@ -36,16 +36,10 @@ record NodeRanking(Placement placement, LogState partition) {
     }
 
     private long replicasOfTopic(String node) {
-        String topic = PartitionNames.topic(partition.getName());
-        return PartitionNames.partitions(topic, placement.all().getLogsMap()).stream()
-                .filter(other -> Assignments.on(other, node).isPresent())
-                .count();
+        return placement.draft().replicasOn(node, PartitionNames.topic(partition.getName()));
     }
 
     private long otherPartitionsLedBy(String node) {
-        return placement.all().getLogsMap().values().stream()
-                .filter(other -> other.getId() != partition.getId())
-                .filter(other -> other.getCopies(0).getNode().equals(node))
-                .count();
+        return placement.draft().othersLedBy(node, partition);
     }
 }

@@ -9,19 +9,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
-import proglog.named.v1.Founder;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 
 /// Places a partition's replicas on live nodes: in different zones as far as possible, and there on
-/// the nodes that have room on their disks and the fewest replicas. Immutable.
+/// the nodes that have room on their disks and the fewest replicas. Not thread-safe.
 ///
+/// @param draft the catalogue, with the partitions that [#with] has added
 /// @param nodes all nodes of the cluster
 /// @param limit how many replicas a node may have, by its name
 /// @param format the [ClusterFormat] that a node reads, by its name
@@ -30,7 +29,7 @@ import proglog.named.v1.NodeReport;
 /// @param reports by the name of the node; empty for a node that does not respond
 /// @param differences how a node differs from the others, as [NodeStatuses#differences] says
 record Placement(
-        CatalogueState all,
+        Draft draft,
         List<ClusterNode> nodes,
         Predicate<String> isUp,
         ToIntFunction<String> limit,
@@ -39,6 +38,29 @@ record Placement(
         Predicate<String> isDraining,
         Function<String, Optional<NodeReport>> reports,
         Function<String, List<String>> differences) {
+
+    /// For the catalogue `all`.
+    Placement(
+            CatalogueState all,
+            List<ClusterNode> nodes,
+            Predicate<String> isUp,
+            ToIntFunction<String> limit,
+            ToIntFunction<String> format,
+            UnaryOperator<String> zone,
+            Predicate<String> isDraining,
+            Function<String, Optional<NodeReport>> reports,
+            Function<String, List<String>> differences) {
+        this(
+                new Draft(all, new DiskRoom(reports)),
+                nodes,
+                isUp,
+                limit,
+                format,
+                zone,
+                isDraining,
+                reports,
+                differences);
+    }
 
     /// For nodes that agree with each other, and say nothing about their disks.
     Placement(
@@ -65,7 +87,7 @@ record Placement(
     Placement by(Descriptions detailed) {
         Predicate<String> hasReported = isUp.and(node -> detailed.report(node).isPresent());
         return new Placement(
-                all,
+                all(),
                 nodes,
                 hasReported,
                 limit,
@@ -76,61 +98,20 @@ record Placement(
                 differences);
     }
 
-    /// This placement once `partition` is stored.
+    /// Adds `partition` to the draft, so that later choices count it. Returns this placement.
     Placement with(LogState partition) {
-        if (partition.equals(all.getLogsMap().get(partition.getName()))) {
-            return this;
-        }
-        CatalogueState after = all.toBuilder().putLogs(partition.getName(), partition).build();
-        return new Placement(
-                after, nodes, isUp, limit, format, zone, isDraining, reports, differences);
+        draft.put(partition);
+        return this;
+    }
+
+    /// The catalogue as it is drafted.
+    CatalogueState all() {
+        return draft.all();
     }
 
     /// Returns the new `partition` with its founders, which are its initial voters.
     LogState founded(LogState partition) {
-        return founded(partition, 0, 1);
-    }
-
-    /// Chooses the founders of one of `asked` new partitions, of which `placed` have their
-    /// founders.
-    LogState founded(LogState partition, int placed, int asked) {
-        int wanted = Math.min(Assignments.REPLICATION_FACTOR, nodes.size());
-        if (withRoom(partition).count() < wanted || wanted == 0) {
-            nodes.forEach(node -> requireToRead(node.name(), partition));
-            throw noRoom(partition, placed, asked);
-        }
-        LogState.Builder founded = partition.toBuilder();
-        while (founded.getCopiesCount() < wanted) {
-            ClusterNode node = best(founded.build(), _ -> true).orElseThrow();
-            founded.addCopies(
-                            CopyState.newBuilder()
-                                    .setNode(node.name())
-                                    .setPhase(Phase.PHASE_FOUNDER))
-                    .addFounders(
-                            Founder.newBuilder()
-                                    .setName(node.name())
-                                    .setRaftAddr(node.raftAddress())
-                                    .setRpcAddr(node.rpcAddress()));
-        }
-        return withBestLeader(founded.build());
-    }
-
-    private RuntimeException noRoom(LogState partition, int placed, int asked) {
-        String full =
-                nodes.stream()
-                        .map(ClusterNode::name)
-                        .filter(node -> !hasRoom(node, partition))
-                        .map(node -> "%s on %s".formatted(limit.applyAsInt(node), node))
-                        .collect(Collectors.joining(", "));
-        return Rejection.failedPrecondition(
-                "%s: max-log-copies limits the replicas to %s; %s%s"
-                        .formatted(
-                                asked == 1
-                                        ? "there is no room for another partition"
-                                        : "only %s of %s partitions fit".formatted(placed, asked),
-                                full,
-                                placed > 0 ? "ask for at most %s, ".formatted(placed) : "",
-                                Advice.forRoom(nodes)));
+        return new Founding(this).of(partition, 0, 1);
     }
 
     /// `partition` with one more replica, if it has too few and a node is free. A node that has
@@ -326,7 +307,7 @@ record Placement(
                         .build());
     }
 
-    private LogState withBestLeader(LogState partition) {
+    LogState withBestLeader(LogState partition) {
         List<CopyState> replicas = new ArrayList<>(partition.getCopiesList());
         replicas.sort(new NodeRanking(this, partition).forLeader());
         return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
@@ -343,34 +324,32 @@ record Placement(
 
     /// Whether the disk of `node` has room for a replica of `partition`.
     boolean fits(String node, LogState partition) {
-        return new DiskRoom(reports).fits(node, partition, all);
+        return draft.fits(node, partition);
     }
 
     boolean differs(String node) {
         return !differences.apply(node).isEmpty();
     }
 
-    // The node for the next replica of `partition`.
-    private Optional<ClusterNode> best(LogState partition, Predicate<String> isEligible) {
+    /// The node for the next replica of `partition`.
+    Optional<ClusterNode> best(LogState partition, Predicate<String> isEligible) {
         Comparator<String> order = new NodeRanking(this, partition).forReplica();
         return withRoom(partition)
                 .filter(node -> isEligible.test(node.name()))
                 .min(Comparator.comparing(ClusterNode::name, order));
     }
 
-    private Stream<ClusterNode> withRoom(LogState partition) {
+    Stream<ClusterNode> withRoom(LogState partition) {
         return nodes.stream()
-                .filter(node -> reads(node.name(), partition))
-                .filter(node ->
-                        Assignments.on(partition, node.name()).isEmpty()
-                                && hasRoom(node.name(), partition));
+                .filter(node -> Assignments.on(partition, node.name()).isEmpty())
+                .filter(node -> reads(node.name(), partition) && hasRoom(node.name(), partition));
     }
 
     private boolean reads(String node, LogState partition) {
         return format.applyAsInt(node) >= new TopicSettings(partition).format();
     }
 
-    private void requireToRead(String node, LogState partition) {
+    void requireToRead(String node, LogState partition) {
         if (!reads(node, partition)) {
             throw Rejection.failedPrecondition(
                     "%s is too old for the settings of '%s': upgrade it"
@@ -386,8 +365,6 @@ record Placement(
     }
 
     long replicasOn(String node) {
-        return all.getLogsMap().values().stream()
-                .filter(partition -> Assignments.on(partition, node).isPresent())
-                .count();
+        return draft.replicasOn(node);
     }
 }

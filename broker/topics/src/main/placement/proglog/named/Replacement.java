@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,9 +23,13 @@ record Replacement(CatalogueState after, List<String> stuck) {
     static Replacement of(Placement first, Predicate<String> isLost) {
         Placement placement = first;
         List<String> stuck = new ArrayList<>();
-        List<LogState> partitions = new ArrayList<>(first.all().getLogsMap().values());
-        partitions.sort(Comparator.comparing(LogState::getName, PartitionNames.ORDER));
-        long moving = partitions.stream().filter(partition -> isCopied(partition, first)).count();
+        Collection<LogState> all = first.all().getLogsMap().values();
+        List<LogState> partitions =
+                all.stream()
+                        .filter(partition -> has(partition, isLost) || mayGrow(partition, first))
+                        .sorted(Comparator.comparing(LogState::getName, PartitionNames.ORDER))
+                        .toList();
+        long moving = all.stream().filter(partition -> isCopied(partition, first)).count();
         for (LogState partition : partitions) {
             LogState next = partition;
             if (has(partition, isLost) && hasLeader(partition, first) && moving < MAX_MOVING) {
@@ -37,6 +42,15 @@ record Replacement(CatalogueState after, List<String> stuck) {
             placement = placement.with(next.equals(partition) ? placement.toppedUp(next) : next);
         }
         return new Replacement(placement.all(), stuck);
+    }
+
+    private static boolean mayGrow(LogState partition, Placement placement) {
+        List<CopyState> staying = Assignments.staying(partition);
+        return staying.size() < Assignments.REPLICATION_FACTOR
+                && (staying.size() < partition.getCopiesCount()
+                        || placement.nodes().stream()
+                                .anyMatch(
+                                        node -> Assignments.on(partition, node.name()).isEmpty()));
     }
 
     private static boolean has(LogState partition, Predicate<String> isLost) {

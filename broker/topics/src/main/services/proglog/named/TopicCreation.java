@@ -79,7 +79,7 @@ record TopicCreation(
             PartitionNames.requireUnreserved(topic);
         }
         TopicSettings model = from == 0 ? checked : new TopicSettings(there.getFirst());
-        CatalogueState.Builder after = all.toBuilder();
+        Placement after = placement.apply(all);
         for (LogState partition : there) {
             LogState.Builder kept = model.copyTo(partition.toBuilder()).clearIsImplicit();
             if (adopts) {
@@ -88,26 +88,25 @@ record TopicCreation(
             if (partition.getIsImplicit() && there.size() < to) {
                 kept.setGrownMillis(System.currentTimeMillis());
             }
-            after.putLogs(
-                    partition.getName(),
-                    assignment(partition)
-                            .map(nodes ->
-                                    nodes.reassigned(kept.build(), placement.apply(after.build())))
-                            .orElseGet(kept::build));
+            Optional<ExplicitAssignment> chosen = assignment(partition);
+            after =
+                    after.with(
+                            chosen.isPresent()
+                                    ? chosen.get().reassigned(kept.build(), after)
+                                    : kept.build());
         }
         long origin =
                 all.getPlacement() == 0 ? RANDOM.nextInt(1, Integer.MAX_VALUE) : all.getOrigin();
         for (int added = 0, asked = to - there.size(); added < asked; added++) {
             LogState partition = model.copyTo(newPartition(there.size() + added, origin)).build();
-            Placement now = placement.apply(after.build());
             Optional<ExplicitAssignment> chosen = assignment(partition);
             LogState founded =
                     chosen.isPresent()
-                            ? chosen.get().founded(partition, now)
-                            : now.founded(partition, added, asked);
-            after.putLogs(partition.getName(), founded);
+                            ? chosen.get().founded(partition, after)
+                            : new Founding(after).of(partition, added, asked);
+            after = after.with(founded);
         }
-        return after.build();
+        return after.all();
     }
 
     private Optional<ExplicitAssignment> assignment(LogState partition) {

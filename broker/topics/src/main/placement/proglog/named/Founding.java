@@ -1,0 +1,54 @@
+package proglog.named;
+
+import java.util.stream.Collectors;
+import proglog.consensus.ClusterNode;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.Founder;
+import proglog.named.v1.LogState;
+
+/// Chooses the founders of new partitions, which are their initial voters.
+record Founding(Placement placement) {
+
+    /// Chooses the founders of one of `asked` new partitions, of which `placed` have their
+    /// founders.
+    LogState of(LogState partition, int placed, int asked) {
+        int wanted = Math.min(Assignments.REPLICATION_FACTOR, placement.nodes().size());
+        if (placement.withRoom(partition).count() < wanted || wanted == 0) {
+            placement.nodes().forEach(node -> placement.requireToRead(node.name(), partition));
+            throw noRoom(partition, placed, asked);
+        }
+        LogState.Builder founded = partition.toBuilder();
+        while (founded.getCopiesCount() < wanted) {
+            ClusterNode node = placement.best(founded.build(), _ -> true).orElseThrow();
+            founded.addCopies(
+                            CopyState.newBuilder()
+                                    .setNode(node.name())
+                                    .setPhase(Phase.PHASE_FOUNDER))
+                    .addFounders(
+                            Founder.newBuilder()
+                                    .setName(node.name())
+                                    .setRaftAddr(node.raftAddress())
+                                    .setRpcAddr(node.rpcAddress()));
+        }
+        return placement.withBestLeader(founded.build());
+    }
+
+    private RuntimeException noRoom(LogState partition, int placed, int asked) {
+        String full =
+                placement.nodes().stream()
+                        .map(ClusterNode::name)
+                        .filter(node -> !placement.hasRoom(node, partition))
+                        .map(node -> "%s on %s".formatted(placement.limit().applyAsInt(node), node))
+                        .collect(Collectors.joining(", "));
+        return Rejection.noRoom(
+                "%s: max-log-copies limits the replicas to %s; %s%s"
+                        .formatted(
+                                asked == 1
+                                        ? "there is no room for another partition"
+                                        : "only %s of %s partitions fit".formatted(placed, asked),
+                                full,
+                                placed > 0 ? "ask for at most %s, ".formatted(placed) : "",
+                                Advice.forRoom(placement.nodes())));
+    }
+}
