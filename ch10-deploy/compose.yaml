@@ -13,7 +13,7 @@ x-node: &node
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 15s
-  mem_limit: 1g # what the default of max-log-copies needs
+  mem_limit: 1g # the default of max-log-copies follows from it
 
 services:
   node-0:

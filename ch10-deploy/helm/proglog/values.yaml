@@ -27,7 +27,7 @@ podManagementPolicy: Parallel
 config: {}
 #  election-timeout: 2s
 #  retain-bytes: 100GiB # for each log
-#  max-log-copies: 400
+#  max-log-copies: 1000 # by default it follows from the memory
 
 # The ACL. Default: the image's ACL, in which root may do everything.
 acl:

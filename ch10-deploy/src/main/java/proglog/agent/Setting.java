@@ -138,7 +138,10 @@ public enum Setting {
     RETAIN_AGE(
             SettingType.TIME, "0s", "delete records that are older than this; 0s means no limit"),
     MAX_LOG_COPIES(
-            SettingType.LIMIT, "256", "maximum number of replicas of partitions on this node"),
+            SettingType.CAPACITY,
+            "auto",
+            "maximum number of replicas of partitions on this node; auto follows from the heap and"
+                    + " the limit of open files"),
     DRAIN_DELAY(
             SettingType.TIME,
             "0s",

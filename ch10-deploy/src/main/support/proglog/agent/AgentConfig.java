@@ -82,7 +82,7 @@ public record AgentConfig(
                 access,
                 telemetry,
                 drainDelay,
-                SettingType.limit(Setting.MAX_LOG_COPIES.fallback()),
+                SettingType.capacity(Setting.MAX_LOG_COPIES.fallback()),
                 Optional.empty());
     }
 
@@ -147,7 +147,7 @@ public record AgentConfig(
                         settings.path(Setting.ACL_POLICY_FILE)),
                 SideSettings.telemetry(settings),
                 atMost(settings, Setting.DRAIN_DELAY, MAX_DELAY),
-                SettingType.limit(settings.text(Setting.MAX_LOG_COPIES)),
+                SettingType.capacity(settings.text(Setting.MAX_LOG_COPIES)),
                 SideSettings.kafka(settings, addresses),
                 settings.time(Setting.REPLACE_AFTER),
                 SideSettings.serviceAccount(settings));

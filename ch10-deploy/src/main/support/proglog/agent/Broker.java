@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.CommitLog;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
@@ -30,6 +32,8 @@ import proglog.security.Security;
 /// permissions, backups, the balancer and Kafka's port. An [Agent] and a [DevNode] join a cluster
 /// in their own ways, and then start this. Not thread-safe.
 final class Broker {
+
+    private static final Logger logger = LoggerFactory.getLogger(Broker.class);
 
     private final NamedLogs logs;
     private final ReplicatedLog log;
@@ -61,6 +65,7 @@ final class Broker {
     List<BindableService> start(AgentConfig config, Health health) throws IOException {
         ConsensusConfig raft = config.node().consensus();
         int replicas = config.maxLogCopies();
+        ReplicaCapacity.ofThisProcess().shortages(replicas).forEach(logger::warn);
         BindableService topics =
                 parts.add(logs, NamedLogs::close)
                         .start(log, network, raft, replicas, rules, telemetry, BackupService::open);

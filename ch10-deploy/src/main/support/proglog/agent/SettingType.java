@@ -24,7 +24,7 @@ public enum SettingType {
     /// A number of nodes.
     COUNT("<n>", "a number from 1 to 99"),
     /// How many of something there may be.
-    LIMIT("<n>", "a number from 0 to 999"),
+    LIMIT("<n>", "a number from 0 to 10000"),
     /// A number of bytes.
     BYTES("<bytes>", "a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"),
     /// A length of time.
@@ -44,9 +44,12 @@ public enum SettingType {
     /// An http or https URL; may be empty.
     URL("<url>", "an http or https address"),
     /// The name of a zone; may be empty.
-    ZONE("<name>", "up to 63 letters, digits, dots, hyphens and underscores");
+    ZONE("<name>", "up to 63 letters, digits, dots, hyphens and underscores"),
+    /// A number of replicas, or `auto` for as many as this process can hold.
+    CAPACITY("<n>|auto", "a number from 0 to 999999999, or auto");
 
     private static final int MAX_PORT = 65_535;
+    private static final int MAX_LIMIT = 10_000; // the partitions of a topic
 
     private final String label;
     private final String expected;
@@ -90,6 +93,7 @@ public enum SettingType {
             case ANY_PORT -> port(text, 0);
             case COUNT -> count(text);
             case LIMIT -> limit(text);
+            case CAPACITY -> text.equals("auto") ? text : capacity(text);
             case BYTES -> bytes(text);
             case TIME -> time(text);
             case TIMEOUT -> timeout(text);
@@ -115,7 +119,15 @@ public enum SettingType {
     }
 
     static int limit(String text) {
-        require(text.matches("\\d{1,3}"));
+        require(text.matches("\\d{1,5}") && Integer.parseInt(text) <= MAX_LIMIT);
+        return Integer.parseInt(text);
+    }
+
+    static int capacity(String text) {
+        if (text.equals("auto")) {
+            return ReplicaCapacity.ofThisProcess().byDefault();
+        }
+        require(text.matches("\\d{1,9}"));
         return Integer.parseInt(text);
     }
 

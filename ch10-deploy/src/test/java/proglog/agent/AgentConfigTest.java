@@ -117,11 +117,11 @@ final class AgentConfigTest {
                                 Setting.SEGMENT_BYTES, "64KiB",
                                 Setting.CATCH_UP_RATE, "10MiB",
                                 Setting.BOOTSTRAP_EXPECT, "99",
-                                Setting.MAX_LOG_COPIES, "999",
+                                Setting.MAX_LOG_COPIES, "50000",
                                 Setting.ZONE, "eu-1a"));
 
         assertThat(config.drainDelay()).hasSeconds(5);
-        assertThat(config.maxLogCopies()).isEqualTo(999);
+        assertThat(config.maxLogCopies()).isEqualTo(50_000);
         assertThat(config.zone()).isEqualTo("eu-1a");
     }
 

@@ -276,7 +276,7 @@ final class KafkaStallsTest {
         RawKafka raw = connect();
         var topic = new MetadataRequestData.MetadataRequestTopic().setName("wide");
         assertThat(raw.call(new MetadataRequestData().setTopics(List.of(topic)), 12).errorCounts())
-                .containsKey(Errors.POLICY_VIOLATION);
+                .containsKey(Errors.INVALID_TOPIC_EXCEPTION);
         awaitLogged("the topic 'wide' is not created on first use");
 
         raw.call(new JoinGroupRequestData().setGroupId("hasty").setSessionTimeoutMs(1), 3);

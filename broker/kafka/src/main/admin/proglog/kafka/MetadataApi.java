@@ -170,7 +170,12 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                         throw Errors.INVALID_TOPIC_EXCEPTION.exception(reserved.getMessage());
                     } catch (StatusRuntimeException rejection) {
                         if (rejection.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
-                            throw Errors.POLICY_VIOLATION.exception(
+                            // Clients retry any other error until their timeout.
+                            Errors code =
+                                    rejection.getCause() instanceof RejectedException
+                                            ? Errors.INVALID_TOPIC_EXCEPTION
+                                            : Errors.POLICY_VIOLATION;
+                            throw code.exception(
                                     NOT_CREATED.formatted(
                                             topic, rejection.getStatus().getDescription()));
                         }

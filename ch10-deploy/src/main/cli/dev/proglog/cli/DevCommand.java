@@ -260,7 +260,6 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.KAFKA_AUTO_CREATE, String.valueOf(kafka.autoCreatedPartitions()));
         Map<String, String> variables = new HashMap<>(context.environment());
         variables.keySet().retainAll(VARIABLES);
-        variables.putIfAbsent(Setting.MAX_LOG_COPIES.variable(), "999");
         return DevNode.start(
                 Configuration.withoutFile(flags, variables),
                 peer,

@@ -112,9 +112,9 @@ record KafkaVariables(Map<String, String> environment) {
     /// The partitions of a topic that is created on first use, or 0 if none is.
     int autoCreatedPartitions() {
         String partitions = value(PARTITIONS).orElse("1");
-        if (!partitions.matches("[1-9]\\d{0,2}")) {
+        if (!partitions.matches("[1-9]\\d{0,3}|10000")) {
             throw new IllegalArgumentException(
-                    "%s is '%s', but must be 1 to 999".formatted(PARTITIONS, partitions));
+                    "%s is '%s', but must be 1 to 10000".formatted(PARTITIONS, partitions));
         }
         boolean isOff = value(AUTO_CREATE).filter("false"::equalsIgnoreCase).isPresent();
         return isOff ? 0 : Integer.parseInt(partitions);
