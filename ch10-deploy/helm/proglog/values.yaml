@@ -110,8 +110,8 @@ probes:
     timeoutSeconds: 2
     failureThreshold: 6
 
-# A node transfers leadership and ends its streams within 10 s.
-terminationGracePeriodSeconds: 30
+# A node stops within 10 s. One that a scale-down removes first hands over its replicas, for up to 600 s.
+terminationGracePeriodSeconds: 630
 # How long a new node must be ready before the next one is replaced.
 minReadySeconds: 5
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.Deadline;
 import proglog.Task;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
@@ -34,6 +35,7 @@ public final class Agent implements AutoCloseable {
     private final Parts parts;
     private final Health health;
     private final ReplicatedNode node;
+    private final NamedLogs logs;
     private final LogServer server;
     private final AdminServer admin;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -43,12 +45,14 @@ public final class Agent implements AutoCloseable {
             Parts parts,
             Health health,
             ReplicatedNode node,
+            NamedLogs logs,
             LogServer server,
             AdminServer admin) {
         this.config = config;
         this.parts = parts;
         this.health = health;
         this.node = node;
+        this.logs = logs;
         this.server = server;
         this.admin = admin;
     }
@@ -113,8 +117,8 @@ public final class Agent implements AutoCloseable {
         }
         LogServer server =
                 wiring.serve(config.rpcBind(), services, Broker.actions(), NamedLogs::object);
-        parts.add(logs, new Departure(config)::begin); // the first step of closing
-        return new Agent(config, parts, health, node, server, admin);
+        parts.add(logs, NamedLogs::handOver); // the first step of closing
+        return new Agent(config, parts, health, node, logs, server, admin);
     }
 
     /// The replicated log on this node.
@@ -140,13 +144,16 @@ public final class Agent implements AutoCloseable {
 
     /// Stops the node: reports not ready, waits for the drain delay, transfers leadership,
     /// completes calls in flight, ends streams and closes everything. Returns after ten seconds at
-    /// most and leaves the rest to the operating system. Closing again does nothing.
+    /// most and leaves the rest to the operating system. A node that leaves the cluster first hands
+    /// over its replicas, for ten minutes at most. Closing again does nothing.
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
+            Deadline asked = Deadline.after(STOP_TIMEOUT);
+            Deadline end = new Departure(config).leave(logs) ? Deadline.after(STOP_TIMEOUT) : asked;
             Thread stopping = Thread.ofPlatform().name("drain").daemon().start(this::drain);
             try {
-                if (!stopping.join(STOP_TIMEOUT)) {
+                if (!stopping.join(Duration.ofNanos(end.remainingNanos()))) {
                     logger.warn("shutdown is not complete after {}; exiting", STOP_TIMEOUT);
                 }
             } catch (InterruptedException _) {

@@ -33,17 +33,19 @@ record Departure(AgentConfig config) {
     private static final int FEWEST_PODS = 3; // a smaller size may be meant to pause the cluster
     private static final int TIMEOUT_MILLIS = 1_500;
 
-    /// Hands over the leaderships in `logs`, and the replicas if the node will not come back.
-    void begin(NamedLogs logs) {
+    /// Hands over the replicas in `logs` if the node will not come back, and returns whether it
+    /// has.
+    boolean leave(NamedLogs logs) {
         String name = config.node().consensus().self().name();
-        if (config.node().leavesOnStop()
-                || config.serviceAccount()
-                        .filter(account -> isScaledAway(name, account, System.getenv()))
-                        .isPresent()) {
+        boolean isForGood =
+                config.node().leavesOnStop()
+                        || config.serviceAccount()
+                                .filter(account -> isScaledAway(name, account, System.getenv()))
+                                .isPresent();
+        if (isForGood) {
             logs.leave();
-        } else {
-            logs.handOver();
         }
+        return isForGood;
     }
 
     /// Whether the StatefulSet of the pod `name` has become too small for it. In doubt, it has not.

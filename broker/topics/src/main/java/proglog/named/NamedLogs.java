@@ -371,7 +371,7 @@ public final class NamedLogs implements AutoCloseable {
     }
 
     /// Like [#handOver], for a node that leaves the cluster, and so gives up all its replicas.
-    /// Takes six seconds at most.
+    /// Waits while they are copied to other nodes, for ten minutes at most.
     public void leave() {
         routes().reconciler().handOver(true);
     }

@@ -20,7 +20,9 @@ final class Reassignments {
     static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
     private static final Logger logger = LoggerFactory.getLogger(Reassignments.class);
-    private static final Duration LEAVE = Duration.ofSeconds(4);
+    private static final Duration LEAVE = Duration.ofMinutes(10); // the chart waits as long
+    private static final Duration LEAVE_WITHOUT_PROGRESS = Duration.ofSeconds(30);
+    private static final Duration LEAVE_ROUND = Duration.ofSeconds(5);
     private static final Duration POLL_PERIOD = Duration.ofMillis(50);
     private static final Duration WHILE_STUCK = Duration.ofSeconds(2);
 
@@ -115,31 +117,59 @@ final class Reassignments {
         }
     }
 
-    /// Gives up all replicas of this node, which leaves the cluster. Waits some seconds at most; a
-    /// move that has begun continues without this node.
+    /// Gives up all replicas of this node, which leaves the cluster, and waits while the moves make
+    /// progress. Another node may be leaving too, and a partition would lose its majority with
+    /// both.
     void leave() {
-        if (held().isEmpty()) {
-            return;
+        Deadline end = Deadline.after(LEAVE);
+        Deadline patience = end.atMost(LEAVE_WITHOUT_PROGRESS);
+        List<LogState> before = held();
+        while (!held().isEmpty() && !patience.hasPassed() && moveAway(patience)) {
+            List<LogState> now = held();
+            if (!now.equals(before) || now.stream().anyMatch(this::isBeingCopied)) {
+                patience = end.atMost(LEAVE_WITHOUT_PROGRESS);
+            }
+            before = now;
         }
-        Deadline deadline = Deadline.after(LEAVE);
+        if (!held().isEmpty()) {
+            logger.warn(
+                    "this node stops before it has handed over its replicas of {}; if a partition"
+                            + " is left without a leader, start the node again, and empty it with"
+                            + " ./proglog rebalance --without {}",
+                    held().stream().map(LogState::getName).toList(),
+                    node.name());
+        }
+    }
+
+    // Each round places the replicas again, because a chosen node may have begun to leave, too.
+    // Returns false if no other node can take the replicas that are left.
+    private boolean moveAway(Deadline deadline) {
         Descriptions detailed = new Descriptions(reports.askAll());
         CatalogueState before = node.catalogue().state();
         try {
             warnOfLostZones(
                     before,
                     node.editor().editTopic("replicas", all -> left(all, detailed), deadline));
-            var _ = deadline.poll(POLL_PERIOD, () -> held().stream().noneMatch(this::isLeaving));
-            if (!held().isEmpty()) {
-                logger.warn(
-                        "this node stops before it has handed over its replicas of {}; if a"
-                                + " partition is left without a leader, start the node again, and"
-                                + " empty it with ./proglog rebalance --without {}",
-                        held().stream().map(LogState::getName).toList(),
-                        node.name());
-            }
         } catch (CommitLogException failure) {
-            logger.warn("this node keeps its replicas: {}", failure.getMessage());
+            logger.warn("this node cannot give up its replicas yet: {}", failure.getMessage());
+            return deadline.pause(POLL_PERIOD);
         }
+        if (held().stream().noneMatch(this::isLeaving)) {
+            return false;
+        }
+        logger.info("this node stops once it has handed over {} more replicas", held().size());
+        var _ =
+                deadline.atMost(LEAVE_ROUND)
+                        .poll(POLL_PERIOD, () -> held().stream().noneMatch(this::isLeaving));
+        return !Thread.currentThread().isInterrupted();
+    }
+
+    // A replica that downloads a snapshot shows no progress in its report.
+    private boolean isBeingCopied(LogState partition) {
+        ReplicaSet replicas = reports.replicas(partition);
+        return replicas.hasLeader()
+                && Assignments.staying(partition).stream()
+                        .anyMatch(one -> !Assignments.votes(one) && replicas.works(one.getNode()));
     }
 
     private CatalogueState left(CatalogueState all, Descriptions detailed) {
