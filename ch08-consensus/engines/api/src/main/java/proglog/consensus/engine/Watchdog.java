@@ -2,6 +2,8 @@ package proglog.consensus.engine;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,6 +28,10 @@ import proglog.consensus.ConsensusStats;
 /// The node recovers if the symptom ends earlier. A node that is not the leader never fails while
 /// its disk hangs, because a restart would not help.
 ///
+/// If several engines of a node make no progress, the cause is usually a node that is slow as a
+/// whole, and elections would only add to its load. So their time passes slower by their number, up
+/// to ten times. That does not hold for the disk.
+///
 /// A pool thread queries the engine, and may block on the engine's locks forever. A separate thread
 /// evaluates all engines of the process; it takes none of their locks and writes no file. That
 /// thread counts its own checks instead of time, so a pause of the whole process is not a symptom.
@@ -34,6 +40,7 @@ public final class Watchdog implements AutoCloseable {
     private static final Logger logger = LoggerFactory.getLogger(Watchdog.class);
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration MIN_FATAL = Duration.ofSeconds(30);
+    private static final int MAX_SLOWDOWN = 10;
     private static final int LOOKS_PER_TIMEOUT = 2;
     private static final int OBSTACLE_LOOKS = 3 * LOOKS_PER_TIMEOUT;
     private static final int ISOLATION_LOOKS = 5 * LOOKS_PER_TIMEOUT;
@@ -77,12 +84,14 @@ public final class Watchdog implements AutoCloseable {
     }
 
     private final Guarded node;
+    private final Set<Watchdog> stalled;
     private final Duration period;
     private final CommitProgress progress = new CommitProgress();
     private final AtomicBoolean hasAdvanced = new AtomicBoolean();
     private final AtomicBoolean isAsking = new AtomicBoolean();
     private volatile Executor helpers = Runnable::run; // for all that may wait; set by start
     private long diskLooks; // for which the disk has stalled; by the judging thread
+    private long skippedLooks; // of those, that have not counted; by the judging thread
     private long engineLooks; // for which the engine has not advanced; by the judging thread
     private volatile Optional<String> obstacle = Optional.empty(); // by the judging thread
     private volatile boolean isIsolated; // by the judging thread
@@ -90,6 +99,13 @@ public final class Watchdog implements AutoCloseable {
 
     /// A watchdog of `node`, which [#start] starts.
     public Watchdog(Duration electionTimeout, Guarded node) {
+        this(electionTimeout, node, ConcurrentHashMap.newKeySet());
+    }
+
+    /// The same for one of many engines on a node. Their watchdogs share the thread-safe set
+    /// `stalled`.
+    public Watchdog(Duration electionTimeout, Guarded node, Set<Watchdog> stalled) {
+        this.stalled = stalled;
         this.node = node;
         this.period =
                 (electionTimeout.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : electionTimeout)
@@ -123,6 +139,7 @@ public final class Watchdog implements AutoCloseable {
 
     private void look() {
         if (isClosed) {
+            stalled.remove(this);
             return;
         }
         lookLater();
@@ -156,7 +173,7 @@ public final class Watchdog implements AutoCloseable {
 
     void judge() {
         diskLooks = node.diskStandsStill() ? diskLooks + 1 : 0;
-        engineLooks = hasAdvanced.getAndSet(false) ? 0 : engineLooks + 1;
+        judgeEngine();
         long looks = Math.max(diskLooks, engineLooks);
         isIsolated = looks >= ISOLATION_LOOKS;
         change(looks >= OBSTACLE_LOOKS ? Optional.of(symptom()) : Optional.empty());
@@ -168,6 +185,18 @@ public final class Watchdog implements AutoCloseable {
             isClosed = true;
             String reason = "%s, for %s s".formatted(symptom(), stuck.toSeconds());
             helpers.execute(() -> node.fail(reason));
+        }
+    }
+
+    private void judgeEngine() {
+        if (hasAdvanced.getAndSet(false)) {
+            engineLooks = 0;
+            skippedLooks = 0;
+            stalled.remove(this);
+        } else if (engineLooks == 0 || ++skippedLooks >= Math.min(stalled.size(), MAX_SLOWDOWN)) {
+            engineLooks++;
+            skippedLooks = 0;
+            stalled.add(this);
         }
     }
 

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.consensus.ConsensusStats;
 import proglog.consensus.ConsensusStats.Role;
@@ -75,6 +79,32 @@ final class WatchdogTest {
         for (int look = 0; look < 2 * seconds; look++) {
             watchdog.judge();
         }
+    }
+
+    @Test
+    void manyLeadersThatStallTogetherKeepTheirLeadershipLongerButNotForEver() {
+        Set<Watchdog> stalled = new HashSet<>();
+        List<Watchdog> all =
+                Stream.generate(() -> new Watchdog(Duration.ofSeconds(1), node, stalled))
+                        .limit(20)
+                        .toList();
+        IntConsumer pass =
+                seconds -> {
+                    for (int look = 0; look < 2 * seconds; look++) {
+                        all.forEach(Watchdog::ask);
+                        all.forEach(Watchdog::judge);
+                    }
+                };
+        pass.accept(1);
+        node.last++;
+
+        pass.accept(20);
+        assertThat(node.asked).isEmpty();
+        pass.accept(10);
+        assertThat(all).allMatch(one -> one.obstacle().isPresent());
+        node.applied++;
+        pass.accept(1);
+        assertThat(stalled).isEmpty();
     }
 
     @Test
