@@ -1,13 +1,12 @@
 package proglog.consensus.engine;
 
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import proglog.CommitLogException;
@@ -34,7 +33,9 @@ public final class PendingRequests implements AutoCloseable {
     private final AtomicLong bytes = new AtomicLong(); // of commands
     private final AtomicLong sharedBytes; // of these and of others
     private final int maxCommands;
-    private volatile Optional<Future<?>> watch = Optional.empty(); // set once, by start
+    private final AtomicBoolean isWatching = new AtomicBoolean();
+    private volatile boolean isStarted; // set once, by start
+    private volatile Runnable onRequest = () -> {};
     private volatile boolean isClosed; // set once, by close
 
     /// A pending request. Compared by identity.
@@ -76,16 +77,7 @@ public final class PendingRequests implements AutoCloseable {
     /// on the total size of their commands.
     public static PendingRequests start(AtomicLong sharedBytes, int maxCommands) {
         PendingRequests pending = new PendingRequests(sharedBytes, maxCommands);
-        pending.watch =
-                Optional.of(
-                        WATCH.scheduleAtFixedRate(
-                                pending::expire,
-                                CHECK_MILLIS
-                                        - Math.floorMod(
-                                                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                                                CHECK_MILLIS),
-                                CHECK_MILLIS,
-                                TimeUnit.MILLISECONDS));
+        pending.isStarted = true;
         return pending;
     }
 
@@ -147,7 +139,31 @@ public final class PendingRequests implements AutoCloseable {
         if (isClosed) {
             future.completeExceptionally(LogUnavailableException.closed());
         }
+        watch();
+        onRequest.run();
         return future;
+    }
+
+    /// Runs `listener` after each new request. It must not block.
+    public void onRequest(Runnable listener) {
+        onRequest = listener;
+    }
+
+    /// Whether no request is pending.
+    public boolean isEmpty() {
+        return requests.isEmpty();
+    }
+
+    // Only while there are requests. The checks of all engines share a wake-up.
+    private void watch() {
+        if (isStarted && !isWatching.get() && isWatching.compareAndSet(false, true)) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            var _ =
+                    WATCH.schedule(
+                            this::expire,
+                            CHECK_MILLIS - Math.floorMod(millis, CHECK_MILLIS),
+                            TimeUnit.MILLISECONDS);
+        }
     }
 
     private void expire() {
@@ -156,6 +172,10 @@ public final class PendingRequests implements AutoCloseable {
             if (now - request.deadline >= 0) {
                 request.future.completeExceptionally(request.late.get());
             }
+        }
+        isWatching.set(false);
+        if (!requests.isEmpty()) {
+            watch();
         }
     }
 
@@ -173,7 +193,7 @@ public final class PendingRequests implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        watch.ifPresent(task -> task.cancel(false));
+
         for (Request request : requests) {
             request.future.completeExceptionally(
                     new OutcomeUnknownException(

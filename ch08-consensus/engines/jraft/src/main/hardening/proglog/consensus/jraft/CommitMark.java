@@ -80,8 +80,8 @@ final class CommitMark implements AutoCloseable {
     }
 
     /// Keeps the file up to date until [#close]. The marks of all groups share a wake-up.
-    void follow() {
-        stopFollowing = SharedTimer.every(PERIOD, this::writeIfBehind);
+    void follow(Quiescence quiescence) {
+        stopFollowing = quiescence.whileAwake(() -> SharedTimer.every(PERIOD, this::writeIfBehind));
     }
 
     private void writeIfBehind() {

@@ -15,6 +15,7 @@ final class EarlyElection {
         if (raft.isOver() || raft.obstacle().isPresent() || !node.voters().contains(raft.self())) {
             return;
         }
+        raft.quiescence().use();
         // Only a follower heeds the request, and only in its term. News of a higher term makes a
         // candidate a follower.
         long asFollower = node.change(() -> stepDown(raft, term)).orElse(term);

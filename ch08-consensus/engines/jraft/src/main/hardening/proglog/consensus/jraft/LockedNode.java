@@ -48,13 +48,18 @@ final class LockedNode extends NodeImpl {
     private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
     private volatile AppliedPrefix applied = AppliedPrefix.NONE; // set once, by init
 
+    private volatile Quiescence quiescence = new Quiescence(); // set once, by init
+
     LockedNode(String group, PeerId self) {
         super(group, self);
     }
 
     @Override
     public boolean init(NodeOptions options) {
-        boolean hasStarted = super.init(options);
+        quiescence = ((JRaftOptions) options).quiescence();
+        boolean hasStarted =
+                ScopedValue.where(Quiescence.OF_NEW_TIMERS, quiescence)
+                        .call(() -> super.init(options));
         if (hasStarted) {
             applied = AppliedPrefix.of(this);
             var group = (ReplicatorGroup) PrivateField.read(this, "replicatorGroup");
@@ -66,10 +71,11 @@ final class LockedNode extends NodeImpl {
         return hasStarted;
     }
 
+    // A leader that has just woken has not asked its followers yet.
     private long heardMillis(ReplicatorGroup group, PeerId peer) {
         return watches.stream().anyMatch(watch -> watch.vouchesFor(peer))
                 ? Utils.monotonicMs()
-                : group.getLastRpcSendTimestamp(peer);
+                : Math.max(quiescence.wokeMillis(), group.getLastRpcSendTimestamp(peer));
     }
 
     /// The watches of nodes that are about to become voters. JRaft takes a node that one of them
@@ -164,7 +170,7 @@ final class LockedNode extends NodeImpl {
 
     /// Lets [GroupThreads] do the work of the node's own threads; after the start.
     void shareThreads() {
-        afterStop = PooledQueue.replaceThreadsOf(this);
+        afterStop = PooledQueue.replaceThreadsOf(this, quiescence);
     }
 
     /// Shuts the node down, and waits for that until `timeout`. A node that is stuck is left

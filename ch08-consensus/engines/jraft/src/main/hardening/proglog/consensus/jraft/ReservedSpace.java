@@ -4,9 +4,12 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.CommitLogException;
+import proglog.storage.SegmentInfo;
 
 /// A file that only takes up room, so that retention can free a full disk. Thread-safe.
 ///
@@ -17,14 +20,22 @@ final class ReservedSpace {
     private static final Logger logger = LoggerFactory.getLogger(ReservedSpace.class);
     private static final int SNAPSHOT_BYTES = 256 * 1024;
     private static final int BYTES = SNAPSHOT_BYTES + 1280 * 1024;
+    private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final long SHORT_BYTES = 8 * 1024 * 1024;
 
     private final File directory;
     private final File file;
     private final RaftLog log;
+    private final boolean grows;
     private final ReentrantLock resizing = new ReentrantLock();
 
     ReservedSpace(Path directory, RaftLog log) {
+        this(directory, log, false);
+    }
+
+    /// @param grows whether it takes no more room than the log, which is one of very many
+    ReservedSpace(Path directory, RaftLog log, boolean grows) {
+        this.grows = grows;
         this.directory = directory.toFile();
         this.file = directory.resolve("room").toFile();
         this.log = log;
@@ -54,8 +65,39 @@ final class ReservedSpace {
     void adjust() {
         if (isNeeded()) {
             resize(Math.min(file.length(), SNAPSHOT_BYTES));
-        } else if (file.length() < BYTES && directory.getUsableSpace() > 2L * BYTES) {
-            resize(BYTES);
+        } else if (file.length() < wanted() && directory.getUsableSpace() > 2L * BYTES) {
+            resize(wanted());
+        }
+    }
+
+    private long wanted() {
+        if (!grows) {
+            return BYTES;
+        }
+        long bytes = log.segments().stream().mapToLong(SegmentInfo::bytes).sum();
+        return Math.min(BYTES, bytes - bytes % SNAPSHOT_BYTES);
+    }
+
+    /// Lets the room grow with the log, until the result is run. An earlier version has taken all
+    /// of it for an empty log.
+    Runnable follow(Quiescence quiescence) {
+        if (!grows) {
+            return () -> {};
+        }
+        if (wanted() == 0 && file.length() > 0) {
+            resize(0);
+        }
+        return quiescence.whileAwake(
+                () -> SharedTimer.every(PERIOD, GroupThreads.RETENTION, this::grow));
+    }
+
+    private void grow() {
+        try {
+            if (file.length() < wanted() && !isShort()) {
+                adjust();
+            }
+        } catch (CommitLogException failure) { // the log was closed
+            logger.debug("{} could not grow", file, failure);
         }
     }
 

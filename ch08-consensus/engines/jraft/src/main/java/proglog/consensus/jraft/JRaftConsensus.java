@@ -90,7 +90,8 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                                 NodeDirectory.isNote(command)
                                         ? Measure.NOTHING
                                         : machine.measure(command));
-        ReservedSpace room = new ReservedSpace(config.directory(), raft.log());
+        ReservedSpace room =
+                new ReservedSpace(config.directory(), raft.log(), resources.isShared());
         raft.log().expire();
         room.adjust();
         SnapshotScheduler scheduler = new SnapshotScheduler(raft, room);
@@ -119,16 +120,20 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         scheduler.start();
         ConfigurationChanges voters = new ConfigurationChanges(raft);
         JRaftStats stats = new JRaftStats(raft, snapshots);
-        raft.guard(
-                new Watchdog(
-                        config.electionTimeout().multipliedBy(resources.isShared() ? 2 : 1),
-                        new NodeGuard(raft, stats, voters, snapshots)));
+        NodeGuard guard = new NodeGuard(raft, stats, voters, snapshots);
+        Duration timeout = config.electionTimeout().multipliedBy(resources.isShared() ? 2 : 1);
+        raft.guard(() -> new Watchdog(timeout, guard, resources.stalled()));
         LogCleaning cleaning =
                 new LogCleaning(
                         raft, new NodeFiles(config.directory()), room, scheduler, snapshots::index);
         cleaning.expiry().startIfLimited();
+        raft.beforeClosing(room.follow(raft.quiescence()));
         return new JRaftConsensus<>(
                 raft, voters, new ReadIndexRequests(raft), scheduler, stats, cleaning);
+    }
+
+    Quiescence quiescence() {
+        return raft.quiescence();
     }
 
     LogCleaning cleaning() {

@@ -2,6 +2,7 @@ package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.StateMachine;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftException;
@@ -15,10 +16,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Bytes;
@@ -62,7 +65,8 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final NodeFailure failure;
     private volatile boolean isStarted; // set once, by start
-    private volatile Optional<Watchdog> watchdog = Optional.empty(); // set once, by guard
+    private volatile Optional<Watchdog> watchdog = Optional.empty(); // the latest of guard
+    private final List<Runnable> activities = new CopyOnWriteArrayList<>(); // what ends them
 
     private JRaftNode(
             LockedNode node,
@@ -101,6 +105,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.nodeDirectory = new NodeDirectory(config.founders());
         this.leadership = new LeadershipTracker(nodeDirectory);
         this.errors = new JRaftErrors(config.self().name(), leadership);
+        var _ = leadership.listen(_ -> quiescence().use());
+        pending.onRequest(quiescence()::wake);
+        var _ = failure().thenRun(quiescence()::wake);
     }
 
     /// Opens the node's files. The node joins its Raft group after [#start].
@@ -168,7 +175,8 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             throw e;
         }
         isStarted = true;
-        mark.follow();
+        mark.follow(quiescence());
+        quiescence().require(this::isSettled);
         var _ = log.failure().thenAccept(failure::fail);
         if (!isShared) { // the owner of shared groups calls all nodes anyway
             connections.start();
@@ -187,10 +195,35 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         }
     }
 
-    /// Starts `guard`, which this node obeys and closes.
-    void guard(Watchdog guard) {
-        watchdog = Optional.of(guard);
-        guard.start(GroupThreads.UPKEEP);
+    /// Starts one of `guards` each time that the node wakes. The node obeys and closes it.
+    void guard(Supplier<Watchdog> guards) {
+        beforeClosing(
+                quiescence()
+                        .whileAwake(() -> {
+                            Watchdog guard = guards.get();
+                            watchdog = Optional.of(guard);
+                            guard.start(GroupThreads.UPKEEP);
+                            return guard::close;
+                        }));
+    }
+
+    /// Runs `end` when the node is closed.
+    void beforeClosing(Runnable end) {
+        activities.add(end);
+    }
+
+    Quiescence quiescence() {
+        return options.quiescence();
+    }
+
+    private boolean isSettled() {
+        State state = node.getNodeState();
+        return (state == State.STATE_LEADER || state == State.STATE_FOLLOWER)
+                && leadership.current().leader().isPresent()
+                && !isOver()
+                && obstacle().isEmpty()
+                && pending.isEmpty()
+                && node.appliedIndex() == log.nextIndex() - 1;
     }
 
     /// Why this node cannot store entries now; empty if it can.
@@ -206,7 +239,10 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     // Until it has loaded its snapshot, the node may not know what is committed.
     private Optional<String> refusal(Message request) {
         return isStarted
-                ? options.isolation().refusal(request).or(() -> conflicts.refusal(request))
+                ? new Rousing(quiescence(), leadership.current(), term())
+                        .refusal(request)
+                        .or(() -> options.isolation().refusal(request))
+                        .or(() -> conflicts.refusal(request))
                 : Optional.of("it is starting");
     }
 
@@ -220,6 +256,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         if (!now.isSelf() || now.term() != term) {
             return CompletableFuture.failedFuture(errors.notLeader());
         }
+        quiescence().use();
         Optional<String> obstacle = obstacle();
         if (obstacle.isPresent()) {
             return CompletableFuture.failedFuture(new LogUnavailableException(obstacle.get()));
@@ -260,6 +297,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     @Override
     public void applied() {
+        quiescence().use();
         if (leadership.current().isSelf()) {
             commitNotifier.committed();
         }
@@ -383,7 +421,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
-        watchdog.ifPresent(Watchdog::close);
+        activities.forEach(Runnable::run);
         connections.close();
         log.retry().stop(); // JRaft's shutdown waits for pending writes
         node.stop(hasFailed() ? FAILED_STOP_TIMEOUT : STOP_TIMEOUT);

@@ -17,6 +17,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.google.protobuf.Message;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,8 +39,9 @@ final class PeerRpcClient implements RpcClient {
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final Map<Endpoint, CommitNotices> notices = new ConcurrentHashMap<>();
     private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
-    private final Runnable stopSweeping =
-            SharedTimer.every(Duration.ofMillis(SWEEP_MILLIS), this::sweep);
+    private final Set<Endpoint> missed = ConcurrentHashMap.newKeySet(); // reached while quiescent
+    private volatile Runnable stopSweeping = () -> {}; // set once, by init
+    private volatile Quiescence quiescence = new Quiescence(); // the same
     private volatile Optional<PeerNetwork> network = Optional.empty(); // set once, by init
     private volatile Optional<GroupResources> resources = Optional.empty(); // the same
     private volatile Optional<RaftLog> log = Optional.empty(); // the same
@@ -54,6 +56,9 @@ final class PeerRpcClient implements RpcClient {
         log = Optional.of(((JRaftOptions) options).log());
         isShared = ((JRaftOptions) options).resources().isShared();
         isolation = ((JRaftOptions) options).isolation();
+        quiescence = ((JRaftOptions) options).quiescence();
+        quiescence.require(() -> peers.values().stream().allMatch(PeerClient::isIdle));
+        stopSweeping = quiescence.whileAwake(this::startSweeping);
         return true;
     }
 
@@ -82,6 +87,16 @@ final class PeerRpcClient implements RpcClient {
     @Override
     public void registerConnectEventListener(ReplicatorGroup group) {
         replicators = Optional.of(group);
+    }
+
+    // Until the leader's next check, a follower that has returned meanwhile would get no entries.
+    private Runnable startSweeping() {
+        List.copyOf(missed).stream().filter(missed::remove).forEach(this::reached);
+        return SharedTimer.every(Duration.ofMillis(SWEEP_MILLIS), this::sweep);
+    }
+
+    private void replicateTo(Endpoint follower) {
+        replicators.ifPresent(group -> group.checkReplicator(new PeerId(follower, 0), true));
     }
 
     /// The index of the next entry for the node at `peer`, if this node is the leader; 0 until that
@@ -130,8 +145,7 @@ final class PeerRpcClient implements RpcClient {
                 to -> {
                     PeerChannel channel = network.orElseThrow().channel(to.toString());
                     // A new leader does not retry followers that it could not reach.
-                    channel.onConnected(
-                            () -> Thread.ofVirtual().name("raft-replicator").start(() -> wake(to)));
+                    channel.onConnected(() -> reached(to));
                     return new PeerClient(channel, resources.orElseThrow().throttle(), sharing(to));
                 });
     }
@@ -147,8 +161,12 @@ final class PeerRpcClient implements RpcClient {
                                                 streams.to(to.toString(), group, listener)));
     }
 
-    private void wake(Endpoint endpoint) {
-        replicators.ifPresent(group -> group.checkReplicator(new PeerId(endpoint, 0), true));
+    private void reached(Endpoint endpoint) {
+        if (quiescence.isQuiescent()) {
+            missed.add(endpoint);
+        } else {
+            Thread.ofVirtual().name("raft-replicator").start(() -> replicateTo(endpoint));
+        }
     }
 
     @Override
@@ -228,6 +246,7 @@ final class PeerRpcClient implements RpcClient {
                         Fingerprint.addTo((Message) request, log.orElseThrow()),
                         answer,
                         timeoutMillis);
+        quiescence.wake(); // the call needs its timeout
     }
 
     /// Tells the followers of a shared group the commit index, without waiting.

@@ -2,7 +2,9 @@ package proglog.consensus.jraft;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -40,12 +42,17 @@ final class Expiry {
     private final ReservedSpace room;
     private final Steps steps;
     private final LongSupplier patience;
+    private final Quiescence quiescence;
+    private final AtomicLong causes = new AtomicLong(); // for another check
+    private volatile long settledCauses; // at the beginning of the last check, if it left no work
+    private volatile Optional<Instant> nextExpiry = Optional.empty(); // by the same check
     private final ReentrantLock checking = new ReentrantLock();
     private Optional<Runnable> stopTimer = Optional.empty(); // guarded by this
     private volatile boolean isClosed; // written under this
     private long next; // the index of the next entry, when it looked last
     private long quietChecks; // without a new entry
     private RaftLogSettings settings; // at the last check
+    private boolean mayQuiesce; // set once, by the constructor
     private long frontEnd; // at the last check
     private boolean isFailing; // and that was logged
     private Optional<Deadline> nextCut = Optional.empty(); // after a failure, which was logged
@@ -61,11 +68,26 @@ final class Expiry {
 
         /// Deletes the links of snapshots to segments that end before the entry at `index`.
         void unlinkBefore(long index) throws IOException;
+
+        /// Whether only a new snapshot can free some deleted segments.
+        default boolean awaitsSnapshot() {
+            return false;
+        }
     }
 
     /// @param patience after so many checks without a new entry, the leader proposes one. A
     ///   follower that was away may need it
     Expiry(RaftLog log, ReservedSpace room, Steps steps, LongSupplier patience) {
+        this(log, room, steps, patience, new Quiescence());
+    }
+
+    private Expiry(
+            RaftLog log,
+            ReservedSpace room,
+            Steps steps,
+            LongSupplier patience,
+            Quiescence quiescence) {
+        this.quiescence = quiescence;
         this.log = log;
         this.room = room;
         this.steps = steps;
@@ -78,19 +100,43 @@ final class Expiry {
         this(log, room, steps, () -> patience(log.retention().settings().retainAge()));
     }
 
+    /// The same for one of [JRaftGroups], which stays awake until nothing is left to do. Its owner
+    /// knows when a follower needs an entry.
+    Expiry(RaftLog log, ReservedSpace room, Steps steps, Quiescence quiescence) {
+        this(log, room, steps, () -> Long.MAX_VALUE, quiescence);
+        mayQuiesce = true;
+        quiescence.require(this::isSettled);
+    }
+
     private static long patience(Duration age) {
         return age.equals(SegmentedLogConfig.FOREVER)
                 ? Long.MAX_VALUE
                 : Math.max(2, AgeLimit.mostOfOneSegment(age).dividedBy(PERIOD));
     }
 
-    /// Starts to check, unless it has started before or the log has no limit.
+    /// Starts to check, unless the log has no limit. Call it again when a limit has changed.
     synchronized void startIfLimited() {
         if (stopTimer.isEmpty() && !isClosed && log.retention().isLimited()) {
-            stopTimer =
-                    Optional.of(
-                            SharedTimer.every(PERIOD, GroupThreads.RETENTION, this::checkIfOpen));
+            stopTimer = Optional.of(quiescence.whileAwake(this::startTimer));
         }
+        if (stopTimer.isPresent()) {
+            causes.incrementAndGet();
+            quiescence.wake();
+        }
+    }
+
+    private boolean isSettled() {
+        return settledCauses == causes.get();
+    }
+
+    /// When time alone gives it work again, by its last check that left none.
+    Optional<Instant> nextExpiry() {
+        return nextExpiry;
+    }
+
+    private Runnable startTimer() {
+        causes.incrementAndGet();
+        return SharedTimer.every(PERIOD, GroupThreads.RETENTION, this::checkIfOpen);
     }
 
     /// Ends the checks, and waits for one that runs.
@@ -118,7 +164,8 @@ final class Expiry {
     // A check lists directories. A quiet log with nothing to delete skips most checks, unless its
     // age limit is so short that seconds matter.
     private boolean isResting() {
-        return quietChecks > RESTING_PERIODS
+        return (isSettled() || !mayQuiesce)
+                && quietChecks > RESTING_PERIODS
                 && quietChecks % RESTING_PERIODS != 0
                 && log.nextIndex() == next
                 && !isFailing
@@ -130,6 +177,10 @@ final class Expiry {
 
     /// Does what is next.
     void check() {
+        long seenCauses = causes.get();
+
+        settledCauses = -1;
+        int segments = log.segments().size();
         settings = log.retention().settings();
         quietChecks =
                 log.nextIndex() == next && log.front().end() == frontEnd ? quietChecks + 1 : 0;
@@ -153,6 +204,31 @@ final class Expiry {
             isFailing = true;
         }
         cut();
+        if (quietChecks >= 1
+                && !isFailing
+                && nextCut.isEmpty()
+                && !log.retention().backlog().exists()
+                && log.segments().size() == segments
+                && !steps.awaitsSnapshot()) {
+            settle(seenCauses);
+        }
+    }
+
+    // Records that are due already wait for their trim, or for a clock that is not trusted yet.
+    private void settle(long seenCauses) {
+        try {
+            Instant now = Instant.now();
+            nextExpiry =
+                    log.retention()
+                            .nextExpiry(log.segments(), log::header)
+                            .map(due ->
+                                    due.isAfter(now)
+                                            ? due
+                                            : now.plus(AgeLimit.period(settings.retainAge())));
+            settledCauses = seenCauses;
+        } catch (CommitLogException failure) { // the member stays awake
+            logger.debug("the age of the records is unknown", failure);
+        }
     }
 
     // An attempt may copy much before it fails, so the next one waits.

@@ -2,11 +2,14 @@ package proglog.consensus.jraft;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
+import proglog.consensus.engine.Watchdog;
 
 /// What a Raft group may use of its node. Thread-safe.
 ///
@@ -16,13 +19,15 @@ import proglog.consensus.PeerNetwork;
 /// @param quota says why so many bytes of entries may not be written now
 /// @param control the cluster's own group serves these streams, and the others call over them
 /// @param commitTimer the timer of the group's [CommitIndexNotifier]
+/// @param stalled the watchdogs of those groups that make no progress
 record GroupResources(
         boolean isShared,
         CatchUpThrottle throttle,
         AtomicLong commandBytes,
         LongFunction<Optional<String>> quota,
         Optional<ControlStreams> control,
-        ObjLongConsumer<Runnable> commitTimer) {
+        ObjLongConsumer<Runnable> commitTimer,
+        Set<Watchdog> stalled) {
 
     private static final int LINGERS_PER_TIMEOUT = 4;
 
@@ -35,7 +40,8 @@ record GroupResources(
                 new AtomicLong(),
                 _ -> Optional.empty(),
                 network.map(own -> new ControlStreams(own, linger)),
-                SharedTimer::after);
+                SharedTimer::after,
+                ConcurrentHashMap.newKeySet());
     }
 
     /// Of the further groups of the same node.
@@ -47,7 +53,8 @@ record GroupResources(
                 quota,
                 control,
                 new CommitIndexNotifier.Rounds((task, nanos) ->
-                        SharedTimer.after(() -> GroupThreads.WORKERS.execute(task), nanos)));
+                        SharedTimer.after(() -> GroupThreads.WORKERS.execute(task), nanos)),
+                ConcurrentHashMap.newKeySet());
     }
 
     /// A new mailbox for short steps of the group.

@@ -10,12 +10,12 @@ import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StoredEntry;
 
-/// The further Raft groups of a node, of which there may be hundreds. Thread-safe.
+/// The further Raft groups of a node, of which there may be thousands. Thread-safe.
 ///
 /// They share threads, the memory for commands in flight, and the rate of catching up. To cost
 /// little while they are idle, they send heartbeats ten times less often, and would wait ten times
 /// as long for a dead leader. Their owner watches the other nodes once for all of them, and calls
-/// [#standForElection].
+/// [#standForElection]. It may also stop all timers of an idle group: see [Quiescence].
 public final class JRaftGroups {
 
     private final GroupResources resources;

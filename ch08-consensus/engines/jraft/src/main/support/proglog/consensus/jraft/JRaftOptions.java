@@ -30,6 +30,7 @@ final class JRaftOptions extends NodeOptions {
     private final RaftLog log;
     private final CatchUpMargin catchUpMargin;
     private final GroupResources resources;
+    private final Quiescence quiescence = new Quiescence();
     private Isolation isolation = Isolation.NONE; // set before the node starts
 
     private JRaftOptions(
@@ -161,6 +162,10 @@ final class JRaftOptions extends NodeOptions {
 
     GroupResources resources() {
         return resources;
+    }
+
+    Quiescence quiescence() {
+        return quiescence;
     }
 
     CatchUpMargin catchUpMargin() {

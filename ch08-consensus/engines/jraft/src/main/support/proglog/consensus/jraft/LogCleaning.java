@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -36,7 +37,10 @@ public final class LogCleaning {
         this.files = files;
         this.scheduler = scheduler;
         this.snapshotIndex = snapshotIndex;
-        this.expiry = new Expiry(log, room, new RaftSteps());
+        this.expiry =
+                raft.resources().isShared()
+                        ? new Expiry(log, room, new RaftSteps(), raft.quiescence())
+                        : new Expiry(log, room, new RaftSteps());
     }
 
     /// That of `group`, which an engine of this package has started.
@@ -82,6 +86,12 @@ public final class LogCleaning {
     /// retention when it last checked, or 0. They may not be committed.
     public long expiredOffset() {
         return log.retention().expiredOffset();
+    }
+
+    /// When the age of its records next gives retention something to do, if nothing is appended.
+    /// Empty if that never happens.
+    public Optional<Instant> nextExpiry() {
+        return expiry.nextExpiry();
     }
 
     /// Checks the limits of retention now.
@@ -157,6 +167,11 @@ public final class LogCleaning {
             if (isSnapshotStale && !needsEntry()) {
                 snapshotSoon();
             }
+        }
+
+        @Override
+        public boolean awaitsSnapshot() {
+            return isSnapshotStale;
         }
 
         private boolean isStale(Path snapshot, boolean isCompacted, long firstIndex)

@@ -96,7 +96,8 @@ final class PeerClient {
         return append.transferNanos() + 2 * progress.download().fetchingNanos();
     }
 
-    private boolean isIdle() {
+    /// Whether no call is in flight.
+    boolean isIdle() {
         return append.isIdle() && control.isIdle();
     }
 

@@ -61,7 +61,7 @@ final class PooledQueue implements WaitStrategy {
 
     /// Moves all work of `node`, which has started, to [GroupThreads]. The result stops that work,
     /// after the node's shutdown.
-    static Runnable replaceThreadsOf(NodeImpl node) {
+    static Runnable replaceThreadsOf(NodeImpl node, Quiescence quiescence) {
         FSMCaller applier = (FSMCaller) PrivateField.read(node, "fsmCaller");
         var reads = (ReadOnlyServiceImpl) PrivateField.read(node, "readOnlyService");
         PrivateField applying =
@@ -85,10 +85,11 @@ final class PooledQueue implements WaitStrategy {
         ((ExecutorService) PrivateField.read(reads, "scheduledExecutorService")).shutdown();
         // It completes the reads that an installed snapshot has overtaken.
         Runnable stopTimer =
-                SharedTimer.every(
-                        READS_PERIOD,
-                        GroupThreads.UPKEEP,
-                        () -> reads.onApplied(applier.getLastAppliedIndex()));
+                quiescence.whileAwake(() ->
+                        SharedTimer.every(
+                                READS_PERIOD,
+                                GroupThreads.UPKEEP,
+                                () -> reads.onApplied(applier.getLastAppliedIndex())));
         return () -> {
             stopTimer.run();
             queues.forEach(queue -> queue.isStopped = true);

@@ -1,12 +1,15 @@
 package proglog.consensus.jraft;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
@@ -340,6 +343,25 @@ final class Retention implements StorageListener {
                                 time(headers.apply(active.first())),
                                 AgeLimit.mostOfOneSegment(settings.retainAge()),
                                 () -> log.writtenBy(active.first())));
+    }
+
+    /// When [#isOverdue] becomes true for `segments`, or the oldest records expire.
+    Optional<Instant> nextExpiry(List<SegmentInfo> segments, LongFunction<EntryHeader> headers) {
+        Duration age = settings.retainAge();
+        if (age.compareTo(SegmentedLogConfig.FOREVER) >= 0) {
+            return Optional.empty();
+        }
+        Optional<Instant> roll =
+                Optional.of(segments.getLast())
+                        .filter(active -> SizeLimit.records(active, headers) > 0)
+                        .map(active -> time(headers.apply(active.offsets().first())))
+                        .map(first -> first.plus(AgeLimit.mostOfOneSegment(age)));
+        Optional<Instant> deletion =
+                segments.stream()
+                        .filter(segment -> SizeLimit.records(segment, headers) > 0)
+                        .findFirst()
+                        .map(oldest -> time(headers.apply(oldest.offsets().next() - 1)).plus(age));
+        return Stream.concat(roll.stream(), deletion.stream()).min(Comparator.naturalOrder());
     }
 
     private static Instant time(EntryHeader header) {

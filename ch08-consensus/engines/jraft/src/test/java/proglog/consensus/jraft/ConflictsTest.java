@@ -123,7 +123,7 @@ final class ConflictsTest {
 
     @Test
     void theMarkReachesItsFileWhileTheNodeRuns() {
-        mark.follow();
+        mark.follow(new Quiescence());
 
         Background.until(() -> afterRestart().equals(new Applied(6, 2)));
     }

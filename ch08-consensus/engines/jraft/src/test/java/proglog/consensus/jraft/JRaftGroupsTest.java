@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -159,6 +160,42 @@ final class JRaftGroupsTest {
         });
 
         assertThat(mostMerged).hasValueGreaterThanOrEqualTo(GROUPS / 2);
+    }
+
+    @Test
+    void aQuiescentGroupWakesForAReadAndAnEntryAndRejectsAPreVote() {
+        List<TestNode> group = groups.getLast();
+        TestNode leader = group.getFirst();
+        TestNode.get(leader.propose("before"));
+        Background.until(() ->
+                group.stream().allMatch(member -> member.machine().applied().contains("before")));
+        List<Quiescence> members =
+                group.stream().map(member -> Quiescence.of(member.consensus())).toList();
+        AtomicInteger wakings = new AtomicInteger();
+        members.getFirst().onWake(wakings::incrementAndGet);
+        assertThat(members.getFirst().quiesce(Duration.ofDays(1))).isFalse();
+        Runnable quiesce =
+                () ->
+                        Background.until(() ->
+                                members.reversed().stream()
+                                        .allMatch(one -> one.quiesce(Duration.ZERO)));
+
+        quiesce.run();
+        TestNode follower = group.get(1);
+        var preVote = RequestVoteRequest.newBuilder().setPreVote(true).buildPartial();
+        assertThat(
+                        new Rousing(members.get(1), follower.consensus().leadership(), 1)
+                                .refusal(preVote))
+                .isPresent();
+        TestNode.get(leader.consensus().barrier());
+        Background.until(() -> wakings.get() > 0);
+        assertThat(members.get(1).isQuiescent()).as("a heartbeat wakes no follower").isTrue();
+
+        quiesce.run();
+        TestNode.get(leader.propose("after"));
+        Background.until(() ->
+                group.stream().allMatch(member -> member.machine().applied().contains("after")));
+        assertThat(members).noneMatch(Quiescence::isQuiescent);
     }
 
     // JRaft holds that lock while it waits for the disk to store a vote.

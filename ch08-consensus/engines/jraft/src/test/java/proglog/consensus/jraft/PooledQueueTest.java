@@ -124,7 +124,7 @@ final class PooledQueueTest {
         Background.until(() -> proposals.handled.size() == 1);
         proposals.interruptsFirstHalt = true;
 
-        stop = PooledQueue.replaceThreadsOf(node);
+        stop = PooledQueue.replaceThreadsOf(node, new Quiescence());
         CompletableFuture<Thread> next = proposals.nextThread();
         Background.until(() -> proposals.halts.get() >= 3);
         assertThat(next).isNotDone();
@@ -135,7 +135,7 @@ final class PooledQueueTest {
     }
 
     private void replaceThreads() {
-        stop = PooledQueue.replaceThreadsOf(node);
+        stop = PooledQueue.replaceThreadsOf(node, new Quiescence());
         awaitEndOfOwnThreads();
     }
 

@@ -1,0 +1,36 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.google.protobuf.Message;
+import java.util.Optional;
+import proglog.consensus.Leadership;
+
+/// What a request of another member means for a member's [Quiescence]. Immutable.
+///
+/// @param term the latest that the member has heard of
+record Rousing(Quiescence quiescence, Leadership leadership, long term) {
+
+    /// Wakes the member if `request` needs that. Returns why the member rejects the request, if it
+    /// does.
+    Optional<String> refusal(Message request) {
+        switch (request) {
+            case AppendEntriesRequest heartbeat
+                    when heartbeat.getEntriesCount() == 0 && heartbeat.getTerm() == term -> {
+                // The leader becomes quiescent only after its followers.
+            }
+            case ReadIndexRequest _ -> quiescence.wake();
+            case RequestVoteRequest vote when vote.getPreVote() && quiescence.isQuiescent() -> {
+                // A follower has not heard of its leader for long, and JRaft would let a member
+                // that is cut off from that leader depose it. A leader sends heartbeats again.
+                if (leadership.isSelf()) {
+                    quiescence.use();
+                }
+                return Optional.of("its leader is quiescent");
+            }
+            default -> quiescence.use();
+        }
+        return Optional.empty();
+    }
+}
