@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -172,11 +173,23 @@ final class KubernetesTest {
         release.upgrade("replicaCount=5");
         release.awaitReady(5);
         awaitVoters(5);
-        proglog("topic create shrunk --partitions 10");
+        // A ready pod gets no replica from a node that cannot resolve its name yet.
+        Waiting.until("a partition on both new pods")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> {
+                    proglog("topic create shrunk --partitions 10");
+                    boolean isOnBoth =
+                            replicas("shrunk").stream()
+                                    .anyMatch(nodes ->
+                                            nodes.contains("proglog-3")
+                                                    && nodes.contains("proglog-4"));
+                    if (!isOnBoth) {
+                        proglog("topic delete shrunk --yes");
+                    }
+                    return isOnBoth;
+                });
         proglog("produce --topic shrunk <<< kept");
         List<String> placed = replicas("shrunk");
-        assertThat(placed)
-                .anyMatch(nodes -> nodes.contains("proglog-3") && nodes.contains("proglog-4"));
         release.deletePods("proglog-4");
         release.awaitReady(5);
         assertThat(replicas("shrunk")).isEqualTo(placed);
