@@ -22,6 +22,11 @@ final class Assignments {
         return "log-" + Long.toHexString(partition.getId()) + "-" + partition.getGeneration();
     }
 
+    /// The id of the partition whose Raft group is `group`.
+    static long id(String group) {
+        return Long.parseUnsignedLong(group, "log-".length(), group.lastIndexOf('-'), 16);
+    }
+
     /// Which cluster has created the partition `id`.
     static int origin(long id) {
         return (int) (id >>> Integer.SIZE);

@@ -59,18 +59,22 @@ record CleanupPolicy(
     boolean isDue(long cleanBytes, long dirtyBytes, Duration age) {
         boolean fillsASegment =
                 dirtyBytes >= segmentBytes || age.minus(minLag).compareTo(segmentAge) >= 0;
-        // Another replica may already have cleaned a tombstone that is still dirty here. This
-        // replica must drop the key before the tombstone expires on the other replica.
-        Duration latest =
-                Collections.max(List.of(Duration.ofHours(1), tombstoneRetention.dividedBy(2)));
+
         // Without slack, equal minimum and maximum lags would make the cleaner rewrite the
         // compacted part for every few records.
         boolean isOverdue =
                 age.compareTo(maxLag) >= 0
                         && age.minus(minLag).compareTo(minLag.dividedBy(SLACK)) >= 0;
         return isOverdue
-                || age.minus(minLag).compareTo(latest) >= 0
+                || age.minus(minLag).compareTo(longestDirt()) >= 0
                 || (fillsASegment && dirtyBytes >= minDirtyRatio * (cleanBytes + dirtyBytes));
+    }
+
+    /// How long records stay dirty at most, beyond the minimum lag. Another replica may already
+    /// have cleaned a tombstone that is still dirty here. This replica must drop the key before the
+    /// tombstone expires on the other replica.
+    Duration longestDirt() {
+        return Collections.max(List.of(Duration.ofHours(1), tombstoneRetention.dividedBy(2)));
     }
 
     /// Returns `config` with this policy's retention and segment size.

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /// Tells whether an open replica keeps up with its leader. Thread-safe; the reconciler's thread
@@ -25,6 +26,8 @@ final class CatchUp {
     private long target; // the offset to reach next; by look
     private volatile Optional<Long> lagSince = Optional.empty(); // empty until it has caught up
 
+    private volatile Optional<LongUnaryOperator> resting = Optional.empty(); // by look and rest
+
     /// The end of the leader's log at `nanos` or later.
     record Mark(long offset, long nanos) {}
 
@@ -41,12 +44,32 @@ final class CatchUp {
     }
 
     boolean isInSync() {
-        return lagSince.filter(since -> clock.getAsLong() - since <= MAX_LAG.toNanos()).isPresent();
+        return lagSince()
+                .filter(since -> clock.getAsLong() - since <= MAX_LAG.toNanos())
+                .isPresent();
+    }
+
+    /// Keeps the replica in sync without calls of [#look], while the leader's node reports no
+    /// change. `unchanged` returns until when that is known, or else its argument.
+    void rest(LongUnaryOperator unchanged) {
+        resting = Optional.of(unchanged);
+    }
+
+    private Optional<Long> lagSince() {
+        Optional<LongUnaryOperator> unchanged = resting; // first: look writes it last
+        return lagSince.map(since -> {
+            long known = unchanged.map(until -> until.applyAsLong(since)).orElse(since);
+            return known - since > 0 ? known : since;
+        });
     }
 
     /// @param mayAsk whether the replica votes and knows a leader
     /// @param leader the latest report of the leader
     void look(BooleanSupplier mayAsk, Optional<Mark> leader) {
+        if (resting.isPresent()) {
+            lagSince = lagSince();
+            resting = Optional.empty();
+        }
         if (isInSync()) {
             leader.ifPresent(this::follow);
         } else if (barrier.isDone() && mayAsk.getAsBoolean()) {

@@ -1,8 +1,6 @@
 package proglog.named;
 
-import io.grpc.Context;
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,7 +22,6 @@ import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
-import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.ReportRequest;
 
 /// What the nodes of the cluster say about their replicas. A node that does not respond is down, as
@@ -38,15 +35,29 @@ final class NodeStatuses {
     private final Consensus<?> cluster;
     private final PeerNetwork network;
     private final Duration patience;
-    private final Function<Boolean, NodeReport> own;
+    private final ReportCalls calls;
     private final Map<String, Heard> latest = new ConcurrentHashMap<>(); // of nodes that are up
     private final Map<String, Long> heardNanos = new ConcurrentHashMap<>(); // of all
     private final Map<String, String> kafkaAddresses = new ConcurrentHashMap<>(); // of all
     private final Map<String, Integer> formats = new ConcurrentHashMap<>(); // of all
     private final Map<String, String> zones = new ConcurrentHashMap<>(); // of all
-    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final Map<String, ReportView> views = new ConcurrentHashMap<>(); // of all
+    private final Map<String, ReportView> detailedViews = new ConcurrentHashMap<>(); // of all
+    private final ReportCalls.Turns polls = new ReportCalls.Turns();
+    private final ReportCalls.Turns notices = new ReportCalls.Turns();
+    private volatile Listener listener = new Listener() {};
     private final CommonConfig commonConfig = new CommonConfig();
     private volatile List<ClusterNode> nodes = List.of(); // written by any thread
+
+    /// Hears of the changes, once they are stored. No method may block.
+    interface Listener {
+
+        /// A report that is no older than `askedNanos` has changed the replicas of `groups`.
+        default void reported(String node, Set<String> groups, long askedNanos) {}
+
+        /// A node has changed in a way that may concern any of its replicas.
+        default void nodeChanged() {}
+    }
 
     /// @param askedNanos the report is no older
     private record Heard(NodeReport report, long askedNanos) {}
@@ -61,36 +72,78 @@ final class NodeStatuses {
 
     /// @param cluster the consensus of the default log, in which all nodes vote
     /// @param patience how long a node may fail to respond before it counts as down
-    /// @param own the report of this node; the argument says whether it is to be detailed
+    /// @param own the report of this node
     NodeStatuses(
             String self,
             Consensus<?> cluster,
             PeerNetwork network,
             Duration patience,
-            Function<Boolean, NodeReport> own) {
+            Function<ReportRequest, NodeReport> own) {
         this.self = self;
         this.cluster = cluster;
         this.network = network;
         this.patience = patience;
-        this.own = own;
+        this.calls = new ReportCalls(self, network, own);
+    }
+
+    void listen(Listener listener) {
+        this.listener = listener;
     }
 
     /// Polls each node that has responded to the previous request. Does not block.
     void poll() {
         nodes = cluster.nodes();
-        latest.keySet().removeIf(name -> node(name).isEmpty());
+        if (latest.keySet().removeIf(name -> node(name).isEmpty())) {
+            listener.nodeChanged();
+        }
+        nodes.forEach(node -> poll(node, false));
+    }
+
+    /// Polls the node `name`, which has announced a change. Does not block.
+    void poll(String name) {
+        node(name).ifPresent(node -> poll(node, true));
+    }
+
+    private void poll(ClusterNode node, boolean isNews) {
+        polls.take(
+                node.name(),
+                isNews,
+                () ->
+                        ask(node, patience)
+                                .thenAccept(response -> {
+                                    if (response.report().isEmpty()
+                                            && !isOnlyBusy(node, response)
+                                            && latest.remove(node.name()) != null) {
+                                        listener.nodeChanged();
+                                    }
+                                }));
+    }
+
+    /// Makes the nodes that are up ask for this node's report now. Does not block.
+    void announce() {
         for (ClusterNode node : nodes) {
-            if (asked.add(node.name())) {
-                var _ = ask(node, false).thenRun(() -> asked.remove(node.name()));
+            if (node.name().equals(self)) {
+                poll(node, true);
+            } else if (of(node.name()).filter(NodeStatuses::announces).isPresent()) {
+                notices.take(node.name(), true, () -> calls.announce(node, patience));
             }
         }
+    }
+
+    /// Whether all nodes that are up announce their changes.
+    boolean allAnnounce() {
+        return latest.values().stream().map(Heard::report).allMatch(NodeStatuses::announces);
+    }
+
+    private static boolean announces(NodeReport report) {
+        return report.getEpoch() != 0;
     }
 
     /// Asks all nodes for a detailed report, and waits for a limited time.
     Map<String, Response> askAll() {
         nodes = cluster.nodes();
         Map<String, CompletableFuture<Response>> pending = new TreeMap<>();
-        nodes.forEach(node -> pending.put(node.name(), ask(node, true)));
+        nodes.forEach(node -> pending.put(node.name(), askInDetail(node, DETAILED)));
         Map<String, Response> responses = new TreeMap<>();
         pending.forEach((name, response) -> responses.put(name, response.join()));
         return responses;
@@ -104,73 +157,78 @@ final class NodeStatuses {
             if (response.isLate() && latest.containsKey(name)) {
                 node(name)
                         .ifPresent(
-                                node -> late.put(name, ask(node, true, patience.plus(DETAILED))));
+                                node -> late.put(name, askInDetail(node, patience.plus(DETAILED))));
             }
         });
         late.forEach((name, response) -> responses.put(name, response.join()));
         return responses;
     }
 
-    private CompletableFuture<Response> ask(ClusterNode node, boolean isDetailed) {
-        return ask(node, isDetailed, isDetailed ? DETAILED : patience);
+    // It also renews the ordinary report.
+    private CompletableFuture<Response> askInDetail(ClusterNode node, Duration timeout) {
+        ReportView view = detailedViews.computeIfAbsent(node.name(), _ -> new ReportView());
+        return ask(node, timeout)
+                .thenCombine(
+                        response(calls.report(node, view.request(true), timeout), view::add),
+                        (_, detailed) -> detailed);
     }
 
-    private CompletableFuture<Response> ask(
-            ClusterNode node, boolean isDetailed, Duration timeout) {
-        CompletableFuture<Response> response = new CompletableFuture<>();
+    private CompletableFuture<Response> ask(ClusterNode node, Duration timeout) {
+        ReportView view = views.computeIfAbsent(node.name(), _ -> new ReportView());
         long askedNanos = System.nanoTime();
-        StreamObserver<NodeReport> listener =
-                new StreamObserver<>() {
-                    @Override
-                    public void onNext(NodeReport report) {
-                        store(node.name(), report, askedNanos);
-                        response.complete(new Response(Optional.of(report), Status.OK));
+        return response(
+                calls.report(node, view.request(false), timeout),
+                report -> {
+                    synchronized (view) {
+                        Optional<ReportView.Update> update = view.add(report);
+                        update.ifPresent(whole -> store(node.name(), whole, askedNanos));
+                        return update;
                     }
+                });
+    }
 
-                    @Override
-                    public void onError(Throwable failure) {
-                        if (!isDetailed && !isOnlyBusy(node, failure)) {
-                            latest.remove(node.name());
-                        }
-                        response.complete(
-                                new Response(Optional.empty(), Status.fromThrowable(failure)));
-                    }
-
-                    @Override
-                    public void onCompleted() {}
-                };
-        if (node.name().equals(self)) {
-            listener.onNext(own.apply(isDetailed));
-            return response;
-        }
-        // Cancelling a client's call must not cancel this request.
-        Context.ROOT.run(() ->
-                NodesGrpc.newStub(network.channel(node.raftAddress()))
-                        .withExecutor(Runnable::run)
-                        .withDeadlineAfter(timeout)
-                        .report(
-                                ReportRequest.newBuilder().setIsDetailed(isDetailed).build(),
-                                listener));
-        return response;
+    private static CompletableFuture<Response> response(
+            CompletableFuture<NodeReport> call,
+            Function<NodeReport, Optional<ReportView.Update>> add) {
+        return call.thenApply(add)
+                .thenApply(update ->
+                        new Response(
+                                update.map(ReportView.Update::report),
+                                update.isPresent() ? Status.OK : Status.UNAVAILABLE))
+                .exceptionally(
+                        failure -> new Response(Optional.empty(), Status.fromThrowable(failure)));
     }
 
     // Readers take no lock, so the order matters. Placement needs the format and the zone of a node
     // as soon as that node is up. Topics.brokers takes an address as proof that a report is stored.
-    private void store(String node, NodeReport report, long askedNanos) {
+    private void store(String node, ReportView.Update update, long askedNanos) {
+        NodeReport report = update.report();
         heardNanos.put(node, System.nanoTime());
         formats.put(node, report.getFormat());
         report.getKnownFormatsMap().forEach(formats::putIfAbsent);
         zones.put(node, report.getZone());
         report.getKnownZonesMap().forEach(zones::putIfAbsent);
-        latest.put(node, new Heard(report, askedNanos));
+        Heard before = latest.put(node, new Heard(report, askedNanos));
         kafkaAddresses.put(node, report.getKafkaAddr());
+        if (before == null || !condition(before.report()).equals(condition(report))) {
+            listener.nodeChanged();
+        }
+        listener.reported(node, update.changed(), askedNanos);
+    }
+
+    private static List<?> condition(NodeReport report) {
+        return List.of(
+                report.getEpoch(),
+                report.getFormat(),
+                report.getIsStopping(),
+                report.getIsOpening());
     }
 
     // If a busy node counted as down, the partitions that it leads would all hold elections, and
     // those would make more nodes miss their reports.
-    private boolean isOnlyBusy(ClusterNode node, Throwable failure) {
+    private boolean isOnlyBusy(ClusterNode node, Response response) {
         PeerChannel channel = network.channel(node.raftAddress());
-        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
+        return response.isLate()
                 && channel.silence().compareTo(patience.dividedBy(2)) < 0
                 && !isDown(node.name());
     }
@@ -212,6 +270,13 @@ final class NodeStatuses {
     /// Whether a majority has reported recently, so that this node is not in a minority partition.
     boolean areFresh() {
         return 2 * fresh().size() > nodes.size();
+    }
+
+    /// Whether each node is up or [down][#isDown], and none has only just joined or fallen silent.
+    boolean knowsAll() {
+        return cluster.nodes().stream()
+                .map(ClusterNode::name)
+                .allMatch(name -> latest.containsKey(name) || isDown(name));
     }
 
     /// Whether `node` has missed several reports in a row. One may be missed under load.

@@ -66,6 +66,11 @@ final class Cleaner {
     private long plannedEnd; // of the dirty records after step 1, or 0; guarded by stepping
     private Dirty dirty = new Dirty(-1, 0, Instant.EPOCH, 0, System.nanoTime()); // the same
 
+    private volatile Optional<Settled> settled = Optional.empty(); // written under stepping
+
+    /// A step has found nothing to do for the replica's `state`, and will not before `next`.
+    private record Settled(List<?> state, Optional<Instant> next) {}
+
     /// The first dirty record and its entry. The records below `seenEnd` existed at `seenNanos`.
     ///
     /// Append times never decrease. So after a leader's clock was ahead for a moment, all later
@@ -116,13 +121,16 @@ final class Cleaner {
         Optional<SealedStore> store = engine.compacted();
         try {
             CleanupPolicy policy = state.policy();
-            return (policy.compacts() || store.isPresent())
-                    && step(
-                            policy,
-                            store.isPresent()
-                                    ? Optional.of(state.records().part(store.get()))
-                                    : Optional.empty(),
-                            pace);
+            if (!policy.compacts() && store.isEmpty()) {
+                settled = Optional.empty();
+                return false;
+            }
+            return step(
+                    policy,
+                    store.isPresent()
+                            ? Optional.of(state.records().part(store.get()))
+                            : Optional.empty(),
+                    pace);
         } catch (OffsetOutOfRangeException
                 | CancellationException _) { // retention, a snapshot or new settings came between
             return false;
@@ -136,6 +144,7 @@ final class Cleaner {
 
     private boolean step(CleanupPolicy policy, Optional<CompactedPart> part, Runnable pace)
             throws IOException {
+        List<?> seen = seen(policy);
         OffsetRange visible = state.records().offsets();
         long cleanEnd = part.map(one -> one.offsets().next()).orElse(0L);
         long retained = part.isPresent() ? retention.check(policy, part.get()) : 0;
@@ -164,11 +173,54 @@ final class Cleaner {
         }
         OffsetRange left = new OffsetRange(Math.min(first, cleanEnd), cleanEnd);
         long slack = policy.tombstoneRetention().toMillis() / CleanupPolicy.SLACK;
-        return part.filter(one ->
-                        isWorthCutting(one, left.first(), retained)
-                                || one.tombstoneMillis() < expiredMillis(policy) - slack)
-                        .isPresent()
-                && clean(policy, part, left, pace);
+        if (part.filter(
+                        one ->
+                                isWorthCutting(one, left.first(), retained)
+                                        || one.tombstoneMillis() < expiredMillis(policy) - slack)
+                .isPresent()) {
+            return clean(policy, part, left, pace);
+        }
+        boolean isDirty = policy.compacts() && firstDirty < visible.next();
+        settled =
+                Optional.of(
+                        new Settled(
+                                seen,
+                                new CleaningTimes(policy, clock.instant())
+                                        .next(
+                                                Optional.of(dirty)
+                                                        .filter(_ -> isDirty)
+                                                        .map(this::age),
+                                                part)));
+        return false;
+    }
+
+    // Everything but the time on which a step depends.
+    private List<?> seen(CleanupPolicy policy) {
+        return List.of(
+                policy,
+                log.nextIndex(),
+                state.records().offsets(),
+                state.transactions().unstable(),
+                engine.defersToTrims());
+    }
+
+    /// Whether no step is due before [#nextStep], unless the replica changes.
+    boolean isSettled() {
+        CleanupPolicy policy = state.policy();
+        return (!policy.compacts() && engine.compacted().isEmpty())
+                || settled.filter(last -> last.state().equals(seen(policy)))
+                        .filter(last -> last.next().filter(clock.instant()::isAfter).isEmpty())
+                        .isPresent();
+    }
+
+    /// When time alone may make a step due; empty if it never does.
+    Optional<Instant> nextStep() {
+        return settled.flatMap(Settled::next);
+    }
+
+    private Duration age(Dirty first) {
+        return Collections.max(
+                List.of(Duration.between(first.time(), clock.instant()), first.watched()));
     }
 
     // Readers see no trimmed record even before the cut.
@@ -198,9 +250,7 @@ final class Cleaner {
                             state.records().offsets().next(),
                             System.nanoTime());
         }
-        Duration age =
-                Collections.max(
-                        List.of(Duration.between(dirty.time(), clock.instant()), dirty.watched()));
+        Duration age = age(dirty);
         if (!policy.isDue(cleanBytes, retention.bytes(dirty.index(), log.nextIndex()), age)) {
             return; // without a search by time
         }

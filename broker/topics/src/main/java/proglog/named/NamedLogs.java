@@ -5,6 +5,7 @@ import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.ServerServiceDefinition;
 import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
@@ -47,13 +47,11 @@ import proglog.security.Authorizer;
 /// [#start]. Thread-safe, except [#start] and [#close].
 public final class NamedLogs implements AutoCloseable {
 
-    // More than there are CPUs, because opening mostly waits: for syncs, and for threads to start.
-    private static final int OPENED_AT_ONCE = 16;
     private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
     private static final Duration THREAD_END = Duration.ofSeconds(1);
 
-    private final Semaphore events = new Semaphore(0);
-    private final Catalogue catalogue = new Catalogue(events::release);
+    private final Agenda agenda = new Agenda();
+    private final Catalogue catalogue = new Catalogue(agenda::wakeUp);
     private final DiskAdmission admission = new DiskAdmission();
     private final Parts parts = new Parts();
     private final String zone;
@@ -122,7 +120,7 @@ public final class NamedLogs implements AutoCloseable {
                         defaultLog.consensus(),
                         nodes,
                         config.electionTimeout().multipliedBy(2),
-                        isDetailed -> routes().reconciler().report(isDetailed));
+                        asked -> routes().reconciler().report(asked));
         reports.commonConfig().dateBy(config.directory());
         DiskSpace disk = DiskSpace.of(config.directory());
         admission.heed(disk);
@@ -140,12 +138,11 @@ public final class NamedLogs implements AutoCloseable {
                         admission,
                         telemetry,
                         backups::serve,
-                        new Semaphore(OPENED_AT_ONCE, true),
+                        new Lanes(),
                         new AtomicReference<>(""),
                         partition -> routes().groupPositions(partition),
-                        events::release);
-        Reconciler reconciler =
-                parts.add(new Reconciler(node, events, replaceAfter), Reconciler::close);
+                        agenda);
+        Reconciler reconciler = parts.add(new Reconciler(node, replaceAfter), Reconciler::close);
         Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);
         DefaultLogService positions = new DefaultLogService(defaultLog, nodes);
@@ -163,6 +160,7 @@ public final class NamedLogs implements AutoCloseable {
         parts.add(
                 PartitionMetrics.show(telemetry.meter(), started, topics(), defaultLog),
                 BatchCallback::close);
+        parts.add(agenda.show(telemetry.meter()), ObservableLongGauge::close);
         return new LogsService(
                 started,
                 call ->

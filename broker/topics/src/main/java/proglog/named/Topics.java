@@ -97,7 +97,7 @@ public final class Topics {
     /// Tells the other nodes where clients reach this node's Kafka port.
     public void announce(String address) {
         node.kafkaAddress().set(address);
-        node.wakeUp().run();
+        node.agenda().addAll();
     }
 
     /// The name of this node.
@@ -258,7 +258,8 @@ public final class Topics {
 
     /// The node that leads `partition`, unless it is down.
     public Optional<Leader> leader(LogState partition) {
-        return routes.leader(partition).map(leader -> new Leader(leader.name(), leader.term()));
+        return routes.leaderForClient(partition)
+                .map(leader -> new Leader(leader.name(), leader.term()));
     }
 
     /// The in-sync replicas (ISR) of `partition`: healthy voters that keep up with the leader.

@@ -78,15 +78,20 @@ final class StartOffset {
     /// @param compacted returns the offset below which the compacted part has expired
     void advance(LongSupplier compacted) {
         long term = state.engine().leadership().term();
+        if (isDue(compacted) && isAdvancing.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("log-trim").start(() -> trim(term, compacted));
+        }
+    }
+
+    /// Whether [#advance] has anything to do.
+    boolean isDue(LongSupplier compacted) {
         try {
-            if (state.engine().leadership().isSelf()
+            return state.engine().leadership().isSelf()
                     && wanted(compacted) > state.trimmed()
-                    && isReplicated()
-                    && isAdvancing.compareAndSet(false, true)) {
-                Thread.ofVirtual().name("log-trim").start(() -> trim(term, compacted));
-            }
+                    && isReplicated();
         } catch (CommitLogException failure) {
             logger.debug("the first offset of a partition is unknown", failure);
+            return false;
         }
     }
 

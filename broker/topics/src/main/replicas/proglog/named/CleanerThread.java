@@ -73,7 +73,7 @@ final class CleanerThread {
         while (true) {
             Thread.sleep(PERIOD);
             retries.values().removeIf(Deadline::hasPassed);
-            for (Replica replica : routes.reconciler().replicas()) {
+            for (Replica replica : routes.reconciler().awake()) {
                 if (!retries.containsKey(replica) && !Thread.currentThread().isInterrupted()) {
                     step(replica);
                 }
@@ -128,7 +128,7 @@ final class CleanerThread {
         }
         if (System.nanoTime() - sliceNanos >= SLICE_NANOS) {
             long before = appended;
-            appended = routes.reconciler().replicas().stream().mapToLong(Replica::end).sum();
+            appended = routes.reconciler().awake().stream().mapToLong(Replica::end).sum();
             if (appended - before >= BUSY_RECORDS && !isBehind(replica)) {
                 LockSupport.parkNanos(
                         SLICE_NANOS * CPU_SHARE / Runtime.getRuntime().availableProcessors()

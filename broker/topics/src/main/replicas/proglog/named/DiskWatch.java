@@ -22,6 +22,7 @@ final class DiskWatch {
     private final ReplicaContext node;
     private final DiskSpace disk;
     private boolean wasFull;
+    private Optional<String> reported = Optional.empty(); // as the problem of each replica
 
     DiskWatch(Routes routes) {
         this.routes = routes;
@@ -50,6 +51,10 @@ final class DiskWatch {
             disk.keep();
         }
         node.admission().majorityHas(majoritysRoom());
+        if (!node.admission().obstacle().equals(reported)) {
+            reported = node.admission().obstacle();
+            node.agenda().addAll();
+        }
         Optional<String> obstacle = disk.obstacle();
         if (obstacle.isPresent() != wasFull) {
             wasFull = obstacle.isPresent();

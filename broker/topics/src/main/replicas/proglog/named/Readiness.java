@@ -3,6 +3,7 @@ package proglog.named;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,9 @@ final class Readiness {
     private final ReplicaContext node;
     private final Reconciler reconciler;
     private final NodeStatuses reports;
-    // Guarded by this. Groups in which the node had or was due a replica, or one has caught up.
-    private final Set<String> reliedOn = new HashSet<>();
+    // Guarded by this. The generation of each partition, by its id, in which the node had or was
+    // due a replica, or one has caught up.
+    private final Map<Long, Integer> reliedOn = new HashMap<>();
     private boolean hasPassed; // guarded by this, as the next two
     private Descriptions sizes = new Descriptions(Map.of());
     private Deadline sizesExpire = Deadline.after(Duration.ZERO);
@@ -54,11 +56,11 @@ final class Readiness {
         List<String> waiting = new ArrayList<>();
         List<String> stranded = new ArrayList<>();
         List<String> dependent = new ArrayList<>();
-        Set<String> held = new HashSet<>();
-        for (LogState partition : sorted(all)) {
+        Set<Long> held = new HashSet<>();
+        for (LogState partition : suspects(all, held)) {
             Optional<CopyState> own = Assignments.on(partition, node.name());
             ReplicaSet replicas = reports.replicas(partition);
-            own.ifPresent(_ -> held.add(Assignments.group(partition)));
+
             Optional<String> reason =
                     own.isPresent() ? reason(replicas, own.get()) : awaitedTopUp(all, partition);
             if (ClusterFormat.isTooNew(replicas.report(node.name()).getProblem())) {
@@ -73,16 +75,31 @@ final class Readiness {
                 dependent.add(partition.getName());
             }
         }
-        reliedOn.retainAll(held);
+        reliedOn.keySet().retainAll(held);
         hasPassed |= waiting.isEmpty();
         note = note(stranded, dependent);
         return waiting.isEmpty() ? Optional.empty() : Optional.of(summary(waiting));
     }
 
-    private static List<LogState> sorted(CatalogueState all) {
-        return all.getLogsMap().values().stream()
-                .sorted(Comparator.comparing(LogState::getName, PartitionNames.ORDER))
-                .toList();
+    // The partitions about which there may be something to say. A replica rests only when it votes,
+    // has caught up and has a leader.
+    private List<LogState> suspects(CatalogueState all, Set<Long> held) {
+        boolean areFresh = reports.areFresh();
+        List<LogState> suspects = new ArrayList<>();
+        for (LogState partition : all.getLogsMap().values()) {
+            Optional<Replica> open = reconciler.open(partition);
+            if (open.isPresent() || Assignments.on(partition, node.name()).isPresent()) {
+                held.add(partition.getId());
+            }
+            if (open.filter(replica -> replica.rest().isRestingWithAllPeers()).isPresent()
+                    && areFresh) {
+                reliedOn.put(partition.getId(), partition.getGeneration());
+            } else {
+                suspects.add(partition);
+            }
+        }
+        suspects.sort(Comparator.comparing(LogState::getName, PartitionNames.ORDER));
+        return suspects;
     }
 
     private Optional<String> reason(ReplicaSet replicas, CopyState own) {
@@ -92,10 +109,11 @@ final class Readiness {
         }
         Optional<String> reason = lack(replicas, own);
         if (!hasPassed || reason.isEmpty()) {
-            reliedOn.add(Assignments.group(partition));
+            reliedOn.put(partition.getId(), partition.getGeneration());
         }
         return reason.filter(_ ->
-                reliedOn.contains(Assignments.group(partition)) || !isArriving(partition, own));
+                reliedOn.getOrDefault(partition.getId(), -1) == partition.getGeneration()
+                        || !isArriving(partition, own));
     }
 
     // The founder of an older partition has missed records: its node was paused or partitioned. A
@@ -165,7 +183,7 @@ final class Readiness {
                 name -> reports.isDown(name) && (!lacksVote || reports.node(name).isEmpty()),
                 reconciler
                         .open(replicas.partition())
-                        .filter(replica -> haveMoved(replica.log().consensus().nodes()))
+                        .filter(replica -> haveMoved(replica.controller().voters()))
                         .isPresent());
     }
 

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -33,6 +34,10 @@ final class Reassignments {
     // Both are written by the thread that has set isBusy.
     private volatile Deadline pause = Deadline.after(Duration.ZERO);
     private volatile List<String> stuck = List.of();
+    // For the reconciler's thread.
+    private CatalogueState checked = CatalogueState.getDefaultInstance();
+    private List<String> checkedMembers = List.of();
+    private boolean isWhole = true;
 
     /// @param replaceAfter how long a node that is not a voter may be silent before its replicas
     ///   are replaced; zero means forever
@@ -44,7 +49,7 @@ final class Reassignments {
 
     /// On the leader of the default log, begins the changes of a [Replacement]. It does not wait.
     void look(CatalogueState all) {
-        if (!node.editor().cluster().leadership().isSelf() || !pause.hasPassed()) {
+        if (!node.editor().cluster().leadership().isSelf() || !pause.hasPassed() || isWhole(all)) {
             return;
         }
         Replacement due = Replacement.of(node.placement(all), this::isLost);
@@ -52,6 +57,27 @@ final class Reassignments {
                 && isBusy.compareAndSet(false, true)) {
             Thread.ofVirtual().name("log-reassign").start(this::reassign);
         }
+    }
+
+    // Whether each partition has all its replicas on the nodes of the cluster.
+    @SuppressWarnings("ReferenceEquality") // an unchanged catalogue is the same object
+    private boolean isWhole(CatalogueState all) {
+        List<String> members = reports.nodes().stream().map(ClusterNode::name).toList();
+        if (all != checked || !members.equals(checkedMembers)) {
+            int wanted = Math.min(Assignments.REPLICATION_FACTOR, members.size());
+            checked = all;
+            checkedMembers = members;
+            isWhole =
+                    all.getLogsMap().values().stream()
+                            .allMatch(partition ->
+                                    partition.getCopiesCount() >= wanted
+                                            && partition.getCopiesList().stream()
+                                                    .allMatch(one ->
+                                                            !one.getIsLeaving()
+                                                                    && members.contains(
+                                                                            one.getNode())));
+        }
+        return isWhole && stuck.isEmpty();
     }
 
     private boolean isLost(String name) {

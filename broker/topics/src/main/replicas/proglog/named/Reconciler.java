@@ -2,61 +2,67 @@ package proglog.named;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
+import proglog.named.v1.ReportRequest;
 import proglog.storage.DurableFiles;
 
-/// The thread that reconciles all replicas of this node, twice a second and after each event.
-/// Without partitions and Kafka's port it only waits. Thread-safe.
+/// The thread that reconciles the replicas of this node. It looks at a replica after each event on
+/// the [Agenda], and twice a second while the replica is awake. Without partitions and Kafka's port
+/// it only waits. Thread-safe.
 final class Reconciler {
 
     private static final Logger logger = LoggerFactory.getLogger(Reconciler.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
-    private static final Duration EAGER_PERIOD = Duration.ofMillis(50); // while things change
-    private static final Duration EAGER = Duration.ofSeconds(1);
-    private static final Duration REST_PER_REPLICA = Duration.ofMillis(2);
-    private static final int MANY_REPLICAS = 75;
-    private static final int MAX_SKIPPED_LOOKS = 3;
+    private static final Duration ELECTION_PERIOD = Duration.ofMillis(50);
+    private static final Duration ELECTIONS = Duration.ofSeconds(3);
+    private static final Duration PAUSE_PER_LEADERLESS = Duration.ofNanos(250_000);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
     private static final Duration CLOSE = Duration.ofSeconds(5);
 
     private final ReplicaContext node;
-    private final Semaphore events;
-    private final Map<Long, ReplicaLifecycle> replicas =
-            new ConcurrentHashMap<>(); // by the partition's id
+    private final Agenda agenda;
+    private final Map<Long, ReplicaLifecycle> replicas = new ConcurrentHashMap<>(); // by id
+    private final OwnReport report;
     private final Reassignments reassignments;
     private final Registration registration;
     private volatile boolean isCurrent; // only ever becomes true
-    private volatile boolean isStopping; // the same
     private boolean isClosed; // guarded by this
-    private Optional<CatalogueState> swept = Optional.empty(); // by its thread, as those below
-    private Deadline eager = Deadline.after(EAGER);
-    private long polledNanos = System.nanoTime() - PERIOD.toNanos();
-    private long orphans;
-    private List<Optional<NodeReport>> reported = List.of();
-    private int skippedLooks;
+    // By its thread.
+    private final Placed placed;
+    private final Set<Long> leaderless = new HashSet<>(); // or not open yet
+    private final Set<Long> inLine = new HashSet<>(); // that wait for their turn as candidates
+    private Deadline tick = Deadline.after(Duration.ZERO);
+    private Deadline electionTick = Deadline.after(Duration.ZERO);
+    private Deadline elections = Deadline.after(Duration.ZERO); // until then some have just begun
+    private List<ClusterNode> nodes = List.of();
+    private CatalogueState all = CatalogueState.getDefaultInstance();
+    private boolean hasSwept;
 
-    /// @param events has a permit for each event
     /// @param replaceAfter the setting of that name
-    Reconciler(ReplicaContext node, Semaphore events, Duration replaceAfter) {
+    Reconciler(ReplicaContext node, Duration replaceAfter) {
         this.node = node;
-        this.events = events;
+        this.agenda = node.agenda();
+        this.placed = new Placed(node.name());
+        this.report = new OwnReport(node, replicas);
         this.reassignments = new Reassignments(node, replaceAfter);
         this.registration = new Registration(node);
+        node.reports().listen(agenda);
     }
 
     Registration registration() {
@@ -66,82 +72,119 @@ final class Reconciler {
     /// The thread's main loop.
     void run() throws InterruptedException {
         while (true) {
-            while (isCurrent && isIdle()) {
-                events.acquire();
+            while (isCurrent && node.isIdle()) {
+                var _ = agenda.await(Duration.ofDays(1));
             }
             try {
                 look();
             } catch (IOException | RuntimeException failure) {
                 logger.debug("the replicas could not be reconciled", failure);
+                agenda.addAll();
+                Thread.sleep(MAX_PAUSE);
             }
-            // Every replica causes events, and every pass visits all replicas.
-            Duration rest = REST_PER_REPLICA.multipliedBy(Math.min(replicas.size(), MANY_REPLICAS));
-            Thread.sleep(rest);
-            if (events.tryAcquire(period().minus(rest).toNanos(), TimeUnit.NANOSECONDS)) {
-                events.drainPermits();
-                eager = Deadline.after(EAGER);
-            }
+            // While many replicas change, their events share a pass and a report.
+            Duration pause = PAUSE_PER_LEADERLESS.multipliedBy(leaderless.size());
+            Thread.sleep(pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE);
+            Deadline next = isElecting() ? electionTick : tick;
+            var _ = agenda.await(Duration.ofNanos(next.remainingNanos()));
         }
     }
 
-    private boolean isIdle() {
-        return node.isIdle();
+    private boolean isElecting() {
+        return !inLine.isEmpty() || (!leaderless.isEmpty() && !elections.hasPassed());
     }
 
-    private Duration period() {
-        return eager.hasPassed() ? PERIOD : EAGER_PERIOD;
-    }
-
-    /// One pass over all replicas. For the thread of [#run].
+    /// One pass over the replicas that are due. For the thread of [#run].
     void look() throws IOException {
-        if (!isIdle() && System.nanoTime() - polledNanos >= period().toNanos() * 9 / 10) {
-            polledNanos = System.nanoTime();
+        boolean isTick = tick.hasPassed();
+        boolean isElectionTick = isElecting() && electionTick.hasPassed();
+        tick = isTick ? Deadline.after(PERIOD) : tick;
+        electionTick = isElectionTick ? Deadline.after(ELECTION_PERIOD) : electionTick;
+        // A node of an earlier version announces no change.
+        if (!node.isIdle() && (isTick || (isElectionTick && !node.reports().allAnnounce()))) {
             node.reports().poll();
         }
-        // After a start the node replays old commands. Acting on those would delete files.
+        awaitCatalogue();
+        if (isTick) {
+            agenda.alarmed().forEach(id -> open(id).ifPresent(replica -> replica.rest().wake()));
+            node.lanes().advance();
+        }
+        Agenda.Due due = agenda.take();
+        CatalogueState before = all;
+        Set<Long> ids = changes(due);
+        ids.addAll(isTick ? agenda.awake() : isElectionTick ? inLine : Set.of());
+        boolean isNews = all.getPlacement() != before.getPlacement();
+        for (long id : ids) {
+            isNews |= look(id);
+        }
+        agenda.done(due);
+        if (isNews) {
+            node.reports().announce();
+        }
+        if (isTick || !BrokerIds.areStored(all.getRegistry()) || due.haveAllChanged()) {
+            registration.look(all);
+        }
+        if (isTick || due.haveAllChanged()) {
+            reassignments.look(all);
+        }
+        sweep();
+    }
+
+    // After a start the node replays old commands. Acting on those would delete files.
+    private void awaitCatalogue() {
         if (!isCurrent) {
             var _ = node.editor().current(Deadline.after(Duration.ofSeconds(2)));
-            if (!isIdle()) {
+            if (!node.isIdle()) {
                 node.reports().poll(); // the list of nodes is current, too
             }
             isCurrent = true;
         }
-        if (skipsLook()) {
-            return;
-        }
-        CatalogueState all = node.catalogue().state();
-        replicas.values().removeIf(ReplicaLifecycle::isDeleted);
-        Map<Long, LogState> assigned = new HashMap<>();
-        all.getLogsMap().values().stream()
-                .filter(partition -> Assignments.on(partition, node.name()).isPresent())
-                .forEach(partition -> assigned.put(partition.getId(), partition));
-        assigned.keySet().forEach(this::keep);
-        long leaderless =
-                orphans
-                        + replicas.values().stream()
-                                .filter(replica -> replica.open().isEmpty())
-                                .count();
-        replicas.forEach(
-                (id, replica) -> replica.look(Optional.ofNullable(assigned.get(id)), leaderless));
-        noteOrphans();
-        registration.look(all);
-        reassignments.look(all);
-        sweep(all);
     }
 
-    // Without an event or a changed report, only a pause of some seconds can have ended.
-    private boolean skipsLook() {
-        List<Optional<NodeReport>> before = reported;
-        reported =
-                node.reports().nodes().stream().map(one -> node.reports().of(one.name())).toList();
-        boolean skips =
-                replicas.size() >= MANY_REPLICAS
-                        && skippedLooks < MAX_SKIPPED_LOOKS
-                        && orphans == 0
-                        && eager.hasPassed()
-                        && reported.equals(before);
-        skippedLooks = skips ? skippedLooks + 1 : 0;
-        return skips;
+    // The partitions that events and the catalogue's changes concern.
+    private Set<Long> changes(Agenda.Due due) {
+        int format = all.getFormat();
+        List<ClusterNode> before = nodes;
+        all = node.catalogue().state();
+        nodes = node.reports().nodes();
+        Set<Long> ids = due.changed();
+        for (long id : placed.update(all)) {
+            keep(id);
+            ids.add(id);
+        }
+        if (due.haveAllChanged() || format != all.getFormat() || !nodes.equals(before)) {
+            ids.addAll(replicas.keySet());
+        }
+        return ids;
+    }
+
+    // Returns whether other nodes should hear of the replica at once.
+    private boolean look(long id) {
+        Optional<LogState> partition = placed.find(id);
+        replicas.computeIfPresent(id, (_, was) -> was.isDeleted() ? null : was);
+        partition.ifPresent(_ -> keep(id));
+        ReplicaLifecycle replica = replicas.get(id);
+        if (replica == null) {
+            agenda.forget(id);
+            leaderless.remove(id);
+            inLine.remove(id);
+            return report.update(id, Optional.empty());
+        }
+        if (!replica.look(partition, leaderless.size())) {
+            agenda.awake().add(id);
+        }
+        Optional<VoterController> controller = replica.open().map(Replica::controller);
+        if (!controller.map(VoterController::isOrphaned).orElse(true)) {
+            leaderless.remove(id);
+        } else if (leaderless.add(id)) {
+            elections = Deadline.after(ELECTIONS);
+        }
+        var _ =
+                controller.filter(VoterController::isInLine).isPresent()
+                        ? inLine.add(id)
+                        : inLine.remove(id);
+        return report.update(
+                id, replica.open().map(Replica::group).or(() -> partition.map(Assignments::group)));
     }
 
     private synchronized void keep(long id) {
@@ -150,38 +193,38 @@ final class Reconciler {
         }
     }
 
+    // Finds the files of partitions that were deleted or moved while this node was down.
+    private void sweep() throws IOException {
+        if (hasSwept || all.getPlacement() == 0) {
+            return;
+        }
+        DurableFiles.createDirectories(ReplicaFiles.root(node.data()));
+        for (long id : ReplicaFiles.ids(node.data())) {
+            if (Assignments.origin(id) == all.getOrigin() && placed.find(id).isEmpty()) {
+                keep(id);
+                agenda.add(id);
+            }
+        }
+        hasSwept = true;
+    }
+
     /// The replicas that are open.
     List<Replica> replicas() {
         return replicas.values().stream().flatMap(replica -> replica.open().stream()).toList();
     }
 
-    private void noteOrphans() {
-        long before = orphans;
-        orphans = replicas().stream().filter(open -> open.controller().isOrphaned()).count();
-        if (orphans > before) {
-            eager = Deadline.after(EAGER.multipliedBy(3));
-        }
-    }
-
-    // Finds the files of partitions that were deleted or moved while this node was down.
-    private void sweep(CatalogueState all) throws IOException {
-        if (swept.filter(before -> before.getLogsMap().keySet().equals(all.getLogsMap().keySet()))
-                        .isPresent()
-                || !node.catalogue().isInUse()) {
-            return;
-        }
-        DurableFiles.createDirectories(ReplicaFiles.root(node.data()));
-        ReplicaFiles.ids(node.data()).stream()
-                .filter(id -> Assignments.origin(id) == all.getOrigin())
-                .forEach(this::keep);
-        swept = Optional.of(all);
+    /// The open replicas that do not rest.
+    List<Replica> awake() {
+        return agenda.awake().stream().flatMap(id -> open(id).stream()).toList();
     }
 
     /// This node's replica of `partition`, if it is open.
     Optional<Replica> open(LogState partition) {
-        return Optional.ofNullable(replicas.get(partition.getId()))
-                .flatMap(ReplicaLifecycle::open)
-                .filter(replica -> replica.group().equals(Assignments.group(partition)));
+        return open(partition.getId()).filter(replica -> replica.isOf(partition));
+    }
+
+    private Optional<Replica> open(long id) {
+        return Optional.ofNullable(replicas.get(id)).flatMap(ReplicaLifecycle::open);
     }
 
     /// Whether the node's catalogue has been current at some time since the node's start.
@@ -189,52 +232,22 @@ final class Reconciler {
         return isCurrent;
     }
 
-    NodeReport report(boolean isDetailed) {
-        NodeReport.Builder report =
-                NodeReport.newBuilder()
-                        .setRoomBytes(node.disk().room())
-                        .setFormat(ClusterFormat.OWN)
-                        .putAllKnownFormats(node.reports().formats())
-                        .setMaxCopies(node.maxReplicas())
-                        .setZone(node.zone())
-                        .putAllKnownZones(node.reports().zones())
-                        .setIsDraining(node.isDraining().get())
-                        .setIsMarkedDraining(
-                                NodeEntries.isDraining(node.registry().known(), node.name()))
-                        .setIsStopping(isStopping)
-                        .setIsOpening(node.opening().hasQueuedThreads())
-                        .setPlacement(node.catalogue().state().getPlacement())
-                        .setRegistryRevision(node.registry().known().getRevision())
-                        .setKafkaAddr(node.kafkaAddress().get());
-        node.reports().commonConfig().addTo(report);
-        if (isDetailed) {
-            report.setSpareBytes(node.disk().spare());
-        }
-        for (LogState partition : node.catalogue().state().getLogsMap().values()) {
-            ReplicaLifecycle replica = replicas.get(partition.getId());
-            if (replica != null) {
-                report.putCopies(
-                        replica.open()
-                                .map(Replica::group)
-                                .orElseGet(() -> Assignments.group(partition)),
-                        replica.report(isDetailed));
-            }
-        }
-        return report.build();
+    NodeReport report(ReportRequest asked) {
+        return report.report(asked);
     }
 
-    /// Transfers the leadership of all partitions, and does not take it back. The replicas stay,
-    /// unless the node leaves the cluster.
+    /// Transfers the leadership of the partitions, first of those in use, and does not take it
+    /// back. The replicas stay, unless the node leaves the cluster.
     void handOver(boolean isForGood) {
-        isStopping = true;
-        List<CompletableFuture<Void>> transfers = new ArrayList<>();
-        for (LogState partition : node.catalogue().state().getLogsMap().values()) {
-            open(partition)
-                    .ifPresent(replica -> transfers.add(replica.controller().handOver(partition)));
-        }
+        report.stop();
+        node.reports().announce();
+        CompletableFuture<?>[] transfers =
+                replicas().stream()
+                        .sorted(Comparator.comparing(Replica::isResting))
+                        .map(replica -> replica.controller().handOver(replica.state()))
+                        .toArray(CompletableFuture<?>[]::new);
         try {
-            Deadline.after(HAND_OVER)
-                    .await(CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new)));
+            Deadline.after(HAND_OVER).await(CompletableFuture.allOf(transfers));
         } catch (CommitLogException failure) {
             logger.warn("not all partitions have another leader yet: {}", failure.getMessage());
         }
@@ -243,20 +256,25 @@ final class Reconciler {
         }
     }
 
-    /// Closes all replicas in parallel, and abandons a replica that hangs. A pass that outlasts
-    /// this call opens no replica.
+    /// Closes the replicas, and abandons those that are left after some seconds. A pass that
+    /// outlasts this call opens no replica.
     void close() {
         synchronized (this) {
             isClosed = true;
         }
-        Deadline deadline = Deadline.after(CLOSE);
-        List<Thread> closing = replicas.values().stream().flatMap(ReplicaLifecycle::close).toList();
-        try {
-            for (Thread thread : closing) {
-                var _ = thread.join(Duration.ofNanos(deadline.remainingNanos()));
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Lane closing = new Lane("log-close", 64, Duration.ofSeconds(1));
+        CompletableFuture<Void> closed =
+                CompletableFuture.allOf(
+                        replicas.values().stream()
+                                .map(replica -> replica.close(closing))
+                                .toArray(CompletableFuture<?>[]::new));
+        var _ =
+                Deadline.after(CLOSE)
+                        .poll(
+                                Duration.ofMillis(5),
+                                () -> {
+                                    closing.advance();
+                                    return closed.isDone();
+                                });
     }
 }

@@ -67,6 +67,10 @@ final class Registration {
 
     private Registry wanted(Registry before) {
         List<String> voters = voters();
+        if (voters.containsAll(before.getNodesMap().keySet())
+                && voters.stream().allMatch(name -> BrokerIds.isStored(before, name))) {
+            return before;
+        }
         Set<String> holders = NodeEntries.holders(node.catalogue().state());
         List<String> departed =
                 before.getNodesMap().keySet().stream()

@@ -47,6 +47,7 @@ final class Replica implements AutoCloseable {
     private final VoterController controller;
     private final ReplicaState state;
     private final Cleaner cleaner;
+    private final ReplicaRest rest;
     private final Parts parts;
     private final Map<Values, Map<String, ServerMethodDefinition<?, ?>>> methods = new HashMap<>();
     private Deadline nextEntry = Deadline.after(Duration.ZERO); // by the reconciler's thread
@@ -82,8 +83,9 @@ final class Replica implements AutoCloseable {
         this.log = partition.log();
         this.partition = partition;
         this.groups = new GroupStore(log.consensus(), state.groups());
-        this.controller = new VoterController(node, raft);
+        this.controller = new VoterController(node, raft, opened.getId());
         this.parts = parts;
+        this.rest = new ReplicaRest(node, this);
     }
 
     static Replica open(ReplicaContext node, LogState state, CopyState assigned)
@@ -111,7 +113,7 @@ final class Replica implements AutoCloseable {
             parts.add(group, PeerNetwork::close); // before the log, so that no new call reaches it
             group.serve(node.backups().serve(log.consensus(), config.directory()));
             parts.add(
-                    log.consensus().listen(_ -> node.wakeUp().run()),
+                    log.consensus().listen(_ -> node.agenda().add(state.getId())),
                     Consensus.Registration::close);
             parts.add(
                     log.consensus().listen(_ -> replicated.wake()), Consensus.Registration::close);
@@ -182,6 +184,12 @@ final class Replica implements AutoCloseable {
         return Objects.requireNonNull(methods.getOrDefault(values, Map.of()).get(name));
     }
 
+    /// Whether it is a replica of this generation of `partition`.
+    boolean isOf(LogState partition) {
+        return partition.getId() == opened.getId()
+                && partition.getGeneration() == opened.getGeneration();
+    }
+
     /// Whether the replica may stay open, now that the catalogue says `now`.
     boolean matches(LogState now) {
         return now.getGeneration() == opened.getGeneration()
@@ -213,6 +221,11 @@ final class Replica implements AutoCloseable {
             nextEntry = Deadline.after(Duration.ofSeconds(1));
             Thread.ofVirtual().name("log-entry").start(state.cleaning()::proposeEntry);
         }
+    }
+
+    /// Whether it leads, and has expired records.
+    boolean mustTrim() {
+        return partition.start().isDue(cleaner.retention()::expiredOffset);
     }
 
     // A leader of an earlier version trims nothing that expires.
@@ -282,6 +295,15 @@ final class Replica implements AutoCloseable {
         return groups;
     }
 
+    ReplicaRest rest() {
+        return rest;
+    }
+
+    /// Whether nothing about the replica changes, until it wakes.
+    boolean isResting() {
+        return rest.isResting();
+    }
+
     VoterController controller() {
         return controller;
     }
@@ -291,6 +313,8 @@ final class Replica implements AutoCloseable {
         CopyReport.Builder report =
                 CopyReport.newBuilder()
                         .setIsOpen(true)
+                        .setIsQuiescent(isResting())
+                        .setUrgency(node.agenda().urgency(opened.getId()).reported())
                         .setTerm(now.term())
                         .setLeads(now.isSelf())
                         .setNext(end())

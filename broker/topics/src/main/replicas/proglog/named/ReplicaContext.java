@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -33,10 +32,10 @@ import proglog.observability.Telemetry;
 /// @param disk how much room there is for appends
 /// @param admission rejects the appends beyond that
 /// @param backups serves the files of a replica to other nodes
-/// @param opening limits how many replicas are created or opened at once
+/// @param lanes limit how many steps the replicas take at once
 /// @param kafkaAddress where clients reach the node's Kafka port; empty without one
 /// @param groupPositions the positions of consumer groups in a partition
-/// @param wakeUp makes the reconciler look at all partitions soon
+/// @param agenda the partitions that the reconciler has to look at
 record ReplicaContext(
         ConsensusConfig config,
         int maxReplicas,
@@ -50,10 +49,10 @@ record ReplicaContext(
         DiskAdmission admission,
         Telemetry telemetry,
         FileServices backups,
-        Semaphore opening,
+        Lanes lanes,
         AtomicReference<String> kafkaAddress,
         Function<LogState, Map<String, Long>> groupPositions,
-        Runnable wakeUp) {
+        Agenda agenda) {
 
     /// Makes the service for the replica that keeps the files of `consensus` in `directory`.
     interface FileServices {
@@ -70,6 +69,18 @@ record ReplicaContext(
 
     Catalogue catalogue() {
         return editor.catalogue();
+    }
+
+    /// How soon clients need `partition`, as far as any of its replicas knows.
+    Urgency urgency(LogState partition) {
+        ReplicaSet replicas = reports.replicas(partition);
+        return partition.getCopiesList().stream()
+                .map(replica -> Urgency.of(replicas.report(replica.getNode()).getUrgency()))
+                .reduce(agenda.urgency(partition.getId()), Urgency::atLeast)
+                .atLeast(
+                        partition.getName().equals(PartitionNames.GROUPS)
+                                ? Urgency.IN_USE
+                                : Urgency.NONE);
     }
 
     RegistryEditor registry() {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
@@ -20,7 +20,7 @@ import proglog.named.v1.Recovery;
 /// deletes those files. Thread-safe.
 ///
 /// The [Reconciler] only asks what is due. Each step waits for the disk or for other nodes, and
-/// runs on a thread of its own, one at a time.
+/// runs in a [Lane], one at a time.
 final class ReplicaLifecycle {
 
     private static final Logger logger = LoggerFactory.getLogger(ReplicaLifecycle.class);
@@ -32,7 +32,10 @@ final class ReplicaLifecycle {
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private volatile State state = new Closed(); // written under this
     private boolean wasOpen; // by the thread of the step
-    private volatile Optional<Thread> lastStep = Optional.empty(); // by the reconciler's thread
+    private volatile boolean hasBegun; // to open the replica; by the thread of the step
+    private volatile Optional<LogState> known = Optional.empty(); // by the reconciler's thread
+    private volatile CompletableFuture<Void> lastStep =
+            CompletableFuture.completedFuture(null); // the same
 
     private sealed interface State {}
 
@@ -73,13 +76,15 @@ final class ReplicaLifecycle {
         return isBusy.get();
     }
 
-    /// Begins the step that is due, if there is one. For the reconciler's thread.
+    /// Begins the step that is due, if there is one, and returns whether the replica rests. For the
+    /// reconciler's thread.
     ///
     /// @param seen the partition, if the catalogue placed it on this node a moment ago
     /// @param leaderless how many of the node's partitions need a leader
-    void look(Optional<LogState> seen, long leaderless) {
+    boolean look(Optional<LogState> seen, long leaderless) {
+        known = seen.or(() -> known);
         if (isBusy()) {
-            return;
+            return false;
         }
         // The last step may have used a later catalogue.
         Optional<LogState> partition =
@@ -87,14 +92,15 @@ final class ReplicaLifecycle {
                         .filter(now -> Assignments.on(now, node.name()).isPresent())
                         .or(this::wanted);
         boolean standsBack = partition.filter(this::standsBack).isPresent();
+        if (state instanceof Open(Replica replica)
+                && !standsBack
+                && partition.filter(replica::matches).isPresent()) {
+            replica.configure(partition.get());
+            replica.controller().look(partition.get(), leaderless);
+            return replica.rest().look(partition.get());
+        }
         boolean isDue =
                 switch (state) {
-                    case Open(Replica replica)
-                            when !standsBack && partition.filter(replica::matches).isPresent() -> {
-                        replica.configure(partition.get());
-                        replica.controller().look(partition.get(), leaderless);
-                        yield false;
-                    }
                     case Open _ -> true;
                     case Closed _ -> !standsBack;
                     case Failed failed -> !standsBack && failed.retry().hasPassed();
@@ -103,11 +109,15 @@ final class ReplicaLifecycle {
                     case Deleted _, Stopped _ -> false;
                 };
         if (isDue && isBusy.compareAndSet(false, true)) {
-            // This is a platform thread, because a hung disk would block a virtual thread's
-            // carrier.
-            lastStep =
-                    Optional.of(Thread.ofPlatform().daemon().name("log-replica").start(this::step));
+            lastStep = node.lanes().files().add(this::urgency, this::step);
         }
+        return false;
+    }
+
+    private Urgency urgency() {
+        return known.map(node::urgency)
+                .orElse(Urgency.NONE)
+                .atLeast(hasBegun && !(state instanceof Failed) ? Urgency.BEGUN : Urgency.NONE);
     }
 
     // The leader changes no other voter while it waits for this replica to catch up, and gives up
@@ -121,15 +131,24 @@ final class ReplicaLifecycle {
     }
 
     private Optional<LogState> wanted() {
-        return node.catalogue().state().getLogsMap().values().stream()
-                .filter(partition ->
-                        partition.getId() == id
-                                && Assignments.on(partition, node.name()).isPresent())
-                .findAny();
+        return current().filter(partition -> Assignments.on(partition, node.name()).isPresent());
+    }
+
+    // Only for files that it has found does the node not know the partition's name.
+    private Optional<LogState> current() {
+        return known.map(node.catalogue()::current)
+                .orElseGet(() ->
+                        node.catalogue().state().getLogsMap().values().stream()
+                                .filter(partition -> partition.getId() == id)
+                                .findAny());
     }
 
     private void step() {
         try {
+            if (state instanceof Stopped) {
+                return;
+            }
+            hasBegun = true;
             Optional<String> failure = open().flatMap(Replica::failure);
             if (state instanceof Open) {
                 wasOpen = true;
@@ -158,17 +177,14 @@ final class ReplicaLifecycle {
             become(new Failed(reason, Deadline.after(AFTER_FAILURE)));
         } finally {
             isBusy.set(false);
-            node.wakeUp().run();
+            node.agenda().add(id);
         }
     }
 
     // The replica of an earlier generation may have records that the recovered partition lacks.
     private void discard() throws IOException {
         keepIfLastReplica();
-        Optional<LogState> partition =
-                node.catalogue().state().getLogsMap().values().stream()
-                        .filter(one -> one.getId() == id)
-                        .findAny();
+        Optional<LogState> partition = current();
         if (partition.isEmpty()) {
             files.delete();
             files.deleteAside();
@@ -222,16 +238,10 @@ final class ReplicaLifecycle {
                                         }));
     }
 
-    // Hundreds of replicas that synced at once would stall the default log, which they need next.
     private long startAfresh() throws IOException {
-        node.opening().acquireUninterruptibly();
-        try {
-            keepIfLastReplica();
-            files.setAside();
-            return files.newTicket();
-        } finally {
-            node.opening().release();
-        }
+        keepIfLastReplica();
+        files.setAside();
+        return files.newTicket();
     }
 
     private void seed(LogState partition, CopyState replica) throws IOException {
@@ -255,7 +265,6 @@ final class ReplicaLifecycle {
     }
 
     private State open(LogState partition, CopyState replica) throws IOException {
-        node.opening().acquireUninterruptibly();
         try {
             if (files.hasConflictNote()) {
                 throw new CorruptLogException("a leader lacked entries that are committed here");
@@ -276,8 +285,6 @@ final class ReplicaLifecycle {
                 throw failure;
             }
             repair(partition, new CorruptLogException("its snapshot is missing", failure));
-        } finally {
-            node.opening().release();
         }
         return new Closed();
     }
@@ -354,7 +361,11 @@ final class ReplicaLifecycle {
     /// What to tell other nodes.
     CopyReport report(boolean isDetailed) {
         return open().map(replica -> replica.report(isDetailed))
-                .orElseGet(() -> CopyReport.newBuilder().setProblem(problem()).build());
+                .orElseGet(() ->
+                        CopyReport.newBuilder()
+                                .setProblem(problem())
+                                .setUrgency(node.agenda().urgency(id).reported())
+                                .build());
     }
 
     private String problem() {
@@ -369,11 +380,10 @@ final class ReplicaLifecycle {
         };
     }
 
-    /// Closes the replica, and keeps its files. Returns the threads that do so, and that finish a
-    /// step: until they have ended, the files may change. After that, [#look] does nothing.
-    Stream<Thread> close() {
-        Thread closing =
-                Thread.ofPlatform().daemon().name("log-close").start(() -> become(new Stopped()));
-        return Stream.concat(Stream.of(closing), lastStep.stream());
+    /// Closes the replica in `lane`, and keeps its files. Until the result completes, the files may
+    /// change. After that, [#look] does nothing.
+    CompletableFuture<Void> close(Lane lane) {
+        return CompletableFuture.allOf(
+                lane.add(() -> Urgency.NONE, () -> become(new Stopped())), lastStep);
     }
 }

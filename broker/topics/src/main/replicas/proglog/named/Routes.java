@@ -117,13 +117,22 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                 .or(() -> node.reports().leader(partition));
     }
 
+    /// The [#leader] for a client. If there is none, the partition gets its next steps sooner.
+    Optional<PartitionLeader> leaderForClient(LogState partition) {
+        Optional<PartitionLeader> leader = leader(partition);
+        if (leader.isEmpty() && Assignments.on(partition, node.name()).isPresent()) {
+            node.agenda().raise(partition.getId(), Urgency.ASKED);
+        }
+        return leader;
+    }
+
     /// Where clients should send their calls for `partition`. A node that sees no majority of the
     /// replicas may be partitioned away, and so names no leader.
     GetServersResponse places(LogState partition) {
         List<ClusterNode> servers = servers(partition);
         long voters = partition.getCopiesList().stream().filter(Assignments::votes).count();
         Optional<PartitionLeader> leader =
-                leader(partition).filter(_ -> servers.size() * 2L > voters);
+                leaderForClient(partition).filter(_ -> servers.size() * 2L > voters);
         GetServersResponse.Builder places = GetServersResponse.newBuilder();
         for (ClusterNode server : servers) {
             places.addServersBuilder()
@@ -146,7 +155,7 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                         .filter(Assignments::votes)
                         .map(CopyState::getNode)
                         .filter(name -> node.reports().open(partition, name).isPresent());
-        return Stream.concat(leader(partition).map(PartitionLeader::name).stream(), voters)
+        return Stream.concat(leaderForClient(partition).map(PartitionLeader::name).stream(), voters)
                 .distinct()
                 .flatMap(name -> node.reports().node(name).stream())
                 .toList();

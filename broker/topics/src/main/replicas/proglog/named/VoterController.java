@@ -3,8 +3,10 @@ package proglog.named;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
@@ -19,7 +21,7 @@ import proglog.named.v1.LogState;
 
 /// Manages the Raft group of an open replica. On the leader, the controller makes the voters match
 /// the catalogue. On a follower, it starts an election when the leader's node is down. The
-/// reconciler's thread calls [#look], and each step runs on its own thread, one step at a time.
+/// reconciler's thread calls [#look], and each step runs in one of the [Lanes].
 final class VoterController {
 
     private static final Logger logger = LoggerFactory.getLogger(VoterController.class);
@@ -27,6 +29,8 @@ final class VoterController {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration STEADY =
             Duration.ofSeconds(5); // before a node gets leadership back
+    private static final Duration ELECTION = Duration.ofSeconds(2);
+    private static final int FEW_ELECTIONS = 32;
     private static final int MAX_LAG = 16; // entries, of a node that is to lead
 
     private final ReplicaContext node;
@@ -34,13 +38,19 @@ final class VoterController {
     private final Consensus<?> raft;
     private final ElectionTurns turns; // for the reconciler's thread
     private final CatchUp catchUp;
-    private final AtomicBoolean isBusy = new AtomicBoolean();
+    private final long id;
+    private final Set<Lane> busy = ConcurrentHashMap.newKeySet(); // in which it has a step
     private volatile Deadline pause = Deadline.after(Duration.ZERO); // written by the step's thread
     private volatile boolean isOrphaned = true; // written by the reconciler's thread, as that below
-    private Deadline steady =
-            Deadline.after(STEADY); // the node that should lead has been fit till then
+    private volatile List<ClusterNode> voters = List.of(); // written by the reconciler's thread
+    // For the reconciler's thread.
+    private Optional<Deadline> steady = Optional.empty(); // the preferred leader is fit till then
+    private boolean isInLine;
+    private boolean hasPlans;
+    private long votersAtIndex = -1;
 
-    VoterController(ReplicaContext node, Consensus<?> raft) {
+    VoterController(ReplicaContext node, Consensus<?> raft, long id) {
+        this.id = id;
         this.node = node;
         this.reports = node.reports();
         this.raft = raft;
@@ -62,6 +72,30 @@ final class VoterController {
         return isOrphaned;
     }
 
+    /// The Raft configuration, as it was when this replica last knew of no leader. Unlike Raft
+    /// itself, this does not wait for a lock.
+    List<ClusterNode> voters() {
+        return voters;
+    }
+
+    /// Whether this replica waits for its turn as a candidate.
+    boolean isInLine() {
+        return isInLine;
+    }
+
+    /// Whether the last [#look] has found nothing to do, now or after a pause.
+    boolean isSettled() {
+        return busy.isEmpty() && !hasPlans;
+    }
+
+    /// No [#look] follows until something changes.
+    void rest() {
+        raft.leadership()
+                .leader()
+                .ifPresent(leader ->
+                        catchUp.rest(since -> node.agenda().handledNanos(leader.name(), since)));
+    }
+
     /// Begins the step that is due for `partition`, if there is one.
     ///
     /// @param leaderless how many of the node's partitions need a leader
@@ -73,27 +107,64 @@ final class VoterController {
                                 .filter(leader -> mayLead(partition, leader, now.term()))
                                 .isEmpty()
                         && !isLedByAnother(partition, now.term());
-        if (!now.isSelf() || !reports.replicas(partition).isPreferredLeaderSettled()) {
-            steady = Deadline.after(STEADY);
+        if (isOrphaned && votersAtIndex != JRaftGroups.lastIndex(raft)) {
+            voters = raft.nodes();
+            votersAtIndex = voters.isEmpty() ? -1 : JRaftGroups.lastIndex(raft);
         }
+        boolean mayReturn =
+                now.isSelf()
+                        && !partition.getCopies(0).getNode().equals(node.name())
+                        && reports.replicas(partition).isPreferredLeaderSettled();
+        steady =
+                mayReturn ? steady.or(() -> Optional.of(Deadline.after(STEADY))) : Optional.empty();
         catchUp.look(
                 () -> !isOrphaned && now.leader().isPresent() && raft.hasVote(node.config().self()),
                 reports.leadersEnd(partition, now.term()));
         long term = JRaftGroups.term(raft); // above that of the last leader during an election
         turns.see(term, System.nanoTime());
+        Optional<VoterStep> change = now.isSelf() ? voterChange(partition) : Optional.empty();
+        hasPlans = change.isPresent() || mayReturn;
         if (isItsTurn(partition, term, leaderless)) {
-            begin(partition, () -> JRaftGroups.standForElection(raft, term));
-        } else if (now.isSelf() && pause.hasPassed() && !isBusy.get()) {
-            if (voterChange(partition).isPresent()) {
-                begin(partition, () -> changeVoters(partition));
-            } else if (steady.hasPassed()) {
-                steady = Deadline.after(STEADY);
-                successors(partition).stream()
-                        .filter(partition.getCopies(0).getNode()::equals)
-                        .findAny()
-                        .ifPresent(best ->
-                                begin(partition, () -> await(raft.transferLeadership(best))));
+            var _ = begin(node.lanes().elections(), partition, Urgency.NONE, () -> stand(term));
+        } else if (change.isPresent() && pause.hasPassed()) {
+            Urgency least = change.get() instanceof VoterStep.Admit ? Urgency.NONE : Urgency.BEGUN;
+            var _ = begin(node.lanes().voters(), partition, least, () -> changeVoters(partition));
+        } else if (busy.isEmpty()
+                && change.isEmpty()
+                && steady.filter(Deadline::hasPassed).isPresent()
+                && !node.lanes().areRecovering()) {
+            steady = Optional.empty();
+            var _ =
+                    begin(
+                            node.lanes().balance(),
+                            partition,
+                            Urgency.NONE,
+                            () -> returnLeadership(partition));
+        }
+    }
+
+    // The election keeps its place in the lane until it has ended.
+    private void stand(long term) {
+        CompletableFuture<Void> elected = new CompletableFuture<>();
+        try (var _ =
+                raft.listen(now -> {
+                    if (now.term() > term && now.leader().isPresent()) {
+                        elected.complete(null);
+                    }
+                })) {
+            if (isOrphaned && JRaftGroups.term(raft) == term) {
+                JRaftGroups.standForElection(raft, term);
+                elected.completeOnTimeout(null, ELECTION.toMillis(), TimeUnit.MILLISECONDS).join();
             }
+        }
+    }
+
+    private void returnLeadership(LogState partition) {
+        String preferred = partition.getCopies(0).getNode();
+        if (raft.leadership().isSelf()
+                && !node.lanes().areRecovering()
+                && successors(partition).contains(preferred)) {
+            await(raft.transferLeadership(preferred));
         }
     }
 
@@ -112,6 +183,7 @@ final class VoterController {
     }
 
     private boolean isItsTurn(LogState partition, long term, long leaderless) {
+        isInLine = false;
         if (!isOrphaned) {
             turns.disagree();
             return false;
@@ -133,6 +205,10 @@ final class VoterController {
             turns.disagree();
             return false;
         }
+        if (busy.contains(node.lanes().elections())) {
+            return false;
+        }
+        isInLine = true;
         // In a new partition, a replica that is still being opened keeps its turn. If another
         // replica took that turn, the partition would change its leader again a few seconds later.
         List<String> inLine =
@@ -143,7 +219,9 @@ final class VoterController {
                         .toList();
         return turns.takeTurn(
                 reports.replicas(partition).longestFirst(inLine).indexOf(node.name()),
-                leaderless,
+                node.urgency(partition) == Urgency.IN_USE
+                        ? Math.min(leaderless, FEW_ELECTIONS)
+                        : leaderless,
                 System.nanoTime());
     }
 
@@ -229,24 +307,34 @@ final class VoterController {
 
     /// Transfers leadership, if this replica is the leader and another replica can take over.
     CompletableFuture<Void> handOver(LogState partition) {
-        return (raft.leadership().isSelf() ? successors(partition) : List.<String>of())
-                .stream()
-                        .findFirst()
-                        .map(raft::transferLeadership)
-                        .orElseGet(() -> CompletableFuture.completedFuture(null));
+        if (!raft.leadership().isSelf()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return begin(
+                node.lanes().elections(),
+                partition,
+                Urgency.NONE,
+                () ->
+                        successors(partition).stream()
+                                .findFirst()
+                                .filter(_ -> raft.leadership().isSelf())
+                                .ifPresent(successor -> await(raft.transferLeadership(successor))));
     }
 
     private static void await(CompletableFuture<Void> change) {
         Deadline.after(CHANGE).await(change);
     }
 
-    private void begin(LogState partition, Runnable step) {
-        if (isBusy.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("log-controller").start(() -> run(partition, step));
-        }
+    private CompletableFuture<Void> begin(
+            Lane lane, LogState partition, Urgency least, Runnable step) {
+        return busy.add(lane)
+                ? lane.add(
+                        () -> node.urgency(partition).atLeast(least),
+                        () -> run(lane, partition, step))
+                : CompletableFuture.completedFuture(null);
     }
 
-    private void run(LogState partition, Runnable step) {
+    private void run(Lane lane, LogState partition, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException failure) {
@@ -256,8 +344,8 @@ final class VoterController {
                     partition.getName(),
                     failure.getMessage());
         } finally {
-            isBusy.set(false);
-            node.wakeUp().run();
+            busy.remove(lane);
+            node.agenda().add(id);
         }
     }
 }

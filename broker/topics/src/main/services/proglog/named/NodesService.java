@@ -19,6 +19,7 @@ import proglog.named.v1.Proposed;
 import proglog.named.v1.Quorum;
 import proglog.named.v1.QuorumRequest;
 import proglog.named.v1.ReadCatalogueRequest;
+import proglog.named.v1.ReportNotice;
 import proglog.named.v1.ReportRequest;
 
 /// Serves the other nodes' requests about partitions. Thread-safe.
@@ -97,7 +98,13 @@ final class NodesService extends NodesGrpc.NodesImplBase {
 
     @Override
     public void report(ReportRequest request, StreamObserver<NodeReport> responses) {
-        Calls.respond(responses, () -> routes.reconciler().report(request.getIsDetailed()));
+        Calls.respond(responses, () -> routes.reconciler().report(request));
+    }
+
+    @Override
+    public void announceReport(ReportNotice notice, StreamObserver<Proposed> responses) {
+        routes.node().reports().poll(notice.getNode());
+        Calls.respond(responses, Proposed::getDefaultInstance);
     }
 
     @Override

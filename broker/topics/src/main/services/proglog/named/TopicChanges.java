@@ -25,7 +25,7 @@ record TopicChanges(Routes routes) {
     private static final Logger logger = LoggerFactory.getLogger(TopicChanges.class);
     private static final Duration PROPAGATION = Duration.ofSeconds(1);
     private static final Duration ELECTION = Duration.ofSeconds(5);
-    private static final Duration POLL_PERIOD = Duration.ofMillis(10);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(4);
 
     boolean arePossible() {
         return routes.node().editor().cluster().commands().isPresent();
@@ -38,6 +38,10 @@ record TopicChanges(Routes routes) {
         }
         boolean existed = routes.node().editor().current(deadline).containsLogs(asked.topic());
         requireAllUpgraded();
+        NodeStatuses reports = routes.node().reports();
+        if (reports.nodes().size() > Assignments.REPLICATION_FACTOR) { // placement has a choice
+            var _ = deadline.atMost(PROPAGATION).poll(POLL_PERIOD, reports::knowsAll);
+        }
         List<LogState> all =
                 edit(asked.topic(), before -> created(before, asked, deadline), deadline);
         if (existed) {

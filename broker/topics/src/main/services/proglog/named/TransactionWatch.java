@@ -52,7 +52,7 @@ final class TransactionWatch {
         if (next.hasPassed()) {
             next = Deadline.after(ASKING);
             Set<Marker> now = new HashSet<>();
-            routes.reconciler().replicas().stream()
+            routes.reconciler().awake().stream()
                     .filter(replica -> replica.partition().leads())
                     .forEach(replica -> look(replica, now));
             seen = now;

@@ -92,6 +92,21 @@ final class CatchUpTest {
     }
 
     @Test
+    void aRestingReplicaIsInSyncForAsLongAsItsLeaderIsKnownToBeUnchanged() {
+        join();
+        pass(600);
+        long heard = nanos;
+        replica.rest(_ -> heard);
+        assertThat(replica.isInSync()).isTrue();
+
+        look(1); // the first record after the rest
+        assertThat(replica.isInSync()).isTrue();
+        replica.rest(_ -> heard);
+        pass(11);
+        assertThat(replica.isInSync()).isFalse();
+    }
+
+    @Test
     void needsAnotherBarrierAfterAPause() {
         join();
         pass(60);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -19,6 +20,8 @@ import proglog.BackgroundThread;
 import proglog.LogUnavailableException;
 import proglog.consensus.PeerNetwork;
 import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.ReportRequest;
 
 @Tag("seconds")
 final class ReconcilerTest {
@@ -37,7 +40,7 @@ final class ReconcilerTest {
     @BeforeEach
     void create() {
         node = new ScriptedNode(network, directory);
-        reconciler = new Reconciler(node.context, node.events, Reassignments.REPLACE_AFTER);
+        reconciler = new Reconciler(node.context, Reassignments.REPLACE_AFTER);
     }
 
     @AfterEach
@@ -57,6 +60,10 @@ final class ReconcilerTest {
         return reconciler.open(partition).orElseThrow();
     }
 
+    private NodeReport report() {
+        return reconciler.report(ReportRequest.getDefaultInstance());
+    }
+
     private Path files(long id) {
         return ReplicaFiles.of(directory, id).directory();
     }
@@ -68,7 +75,7 @@ final class ReconcilerTest {
         Replica replica = open(own);
 
         assertThat(reconciler.replicas()).containsExactly(replica);
-        assertThat(reconciler.report(false).getCopiesMap()).containsOnlyKeys(replica.group());
+        assertThat(report().getCopiesMap()).containsOnlyKeys(replica.group());
         assertThat(reconciler.open(Catalogue.seeded(own, "a"))).as("a later generation").isEmpty();
     }
 
@@ -76,9 +83,7 @@ final class ReconcilerTest {
     void itsIdleThreadWakesUpForTheFirstPartition() {
         try (var _ = BackgroundThread.start("reconciler", reconciler::run)) {
             ScriptedNode.await(reconciler::isCurrent);
-            node.events.release(); // ends the pause after the first pass
-            ScriptedNode.await(
-                    () -> node.events.availablePermits() == 0 && node.events.hasQueuedThreads());
+
             assertThat(directory).isEmptyDirectory();
 
             LogState partition = node.create(1, "a");
@@ -134,24 +139,29 @@ final class ReconcilerTest {
 
     @Test
     void aNewReplicaWaitsForItsTurnBeforeItWritesAndTellsOtherNodes() {
-        node.context.opening().acquireUninterruptibly();
+        CompletableFuture<Void> others = new CompletableFuture<>();
+        Lane lane = node.context.lanes().files();
+        do {
+            var _ = lane.add(() -> Urgency.IN_USE, others::join);
+        } while (!lane.isCrowded());
         LogState partition = node.create(1, "a");
         try {
-            lookUntil(() -> reconciler.report(false).getIsOpening());
+            lookUntil(() -> report().containsCopies(Assignments.group(partition)));
+            assertThat(report().getIsOpening()).isTrue();
             assertThat(files(1)).doesNotExist();
         } finally {
-            node.context.opening().release();
+            others.complete(null);
         }
 
         assertThat(open(partition).report(false).hasLastIndex()).isTrue();
-        assertThat(reconciler.report(false).getIsOpening()).isFalse();
+        assertThat(report().getIsOpening()).isFalse();
     }
 
     @Test
     void tellsOtherNodesThatItStops() {
-        assertThat(reconciler.report(false).getIsStopping()).isFalse();
+        assertThat(report().getIsStopping()).isFalse();
         reconciler.handOver(false);
-        assertThat(reconciler.report(false).getIsStopping()).isTrue();
+        assertThat(report().getIsStopping()).isTrue();
     }
 
     @Test
@@ -162,7 +172,7 @@ final class ReconcilerTest {
         reconciler.look();
 
         assertThat(reconciler.replicas()).isEmpty();
-        assertThat(reconciler.report(false).getCopiesMap()).containsOnlyKeys(replica.group());
+        assertThat(report().getCopiesMap()).containsOnlyKeys(replica.group());
         assertThat(files(1).resolve("log")).isNotEmptyDirectory();
     }
 }

@@ -52,7 +52,7 @@ final class ReplicaLifecycleTest {
 
     @AfterEach
     void stop() {
-        lifecycle.close().forEach(thread -> ScriptedNode.await(() -> !thread.isAlive()));
+        ScriptedNode.await(lifecycle.close(new Lane("close", 1, Duration.ZERO))::isDone);
     }
 
     private void restart() {

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -32,8 +31,8 @@ import proglog.observability.Telemetry;
 /// commits at once, and the test decides what the node `b` reports.
 final class ScriptedNode {
 
-    final Semaphore events = new Semaphore(0);
-    final Catalogue catalogue = new Catalogue(events::release);
+    final Agenda agenda = new Agenda();
+    final Catalogue catalogue = new Catalogue(agenda::wakeUp);
     final ReplicaContext context;
 
     private volatile boolean hasMajority = true;
@@ -68,10 +67,10 @@ final class ScriptedNode {
                         new DiskAdmission(),
                         Telemetry.off(),
                         NamedLogs.Backups.NONE::serve,
-                        new Semaphore(1),
+                        new Lanes(),
                         new AtomicReference<>(""),
                         _ -> Map.of(),
-                        events::release);
+                        agenda);
     }
 
     private Object call(String method, Object[] arguments, String address) {

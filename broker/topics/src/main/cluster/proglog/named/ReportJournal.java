@@ -1,0 +1,73 @@
+package proglog.named;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.ReportRequest;
+
+/// The reports of this node's replicas in the order of their last changes, so that another node
+/// gets only what it lacks. [ReportView] is the other end. Thread-safe.
+///
+/// Each change increases the *version*. Versions compare only within an *epoch*, which is random
+/// for each start of the node.
+final class ReportJournal {
+
+    private static final int MAX_REMOVED = 1024;
+
+    private record Entry(CopyReport report, long version) {}
+
+    private final long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    // Guarded by this. Both maps are by the name of the Raft group.
+    private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+    private final SequencedMap<String, Long> removed = new LinkedHashMap<>();
+    private long version;
+    private long forgotten; // the version of the last removal that is not remembered
+
+    /// Stores what `report` returns. It is called under the journal's lock, so that an older report
+    /// cannot replace a newer one.
+    synchronized void put(String group, Supplier<CopyReport> report) {
+        CopyReport now = report.get();
+        Entry before = entries.get(group);
+        if (before != null && before.report().equals(now)) {
+            return;
+        }
+        removed.remove(group);
+        entries.putLast(group, new Entry(now, ++version));
+    }
+
+    synchronized CopyReport get(String group) {
+        Entry entry = entries.get(group);
+        return entry == null ? CopyReport.getDefaultInstance() : entry.report();
+    }
+
+    synchronized void remove(String group) {
+        if (entries.remove(group) != null) {
+            removed.putLast(group, ++version);
+            if (removed.size() > MAX_REMOVED) {
+                forgotten = removed.pollFirstEntry().getValue();
+            }
+        }
+    }
+
+    /// Adds the replicas that have changed since the version of `asked`, or else all.
+    synchronized void addTo(NodeReport.Builder report, ReportRequest asked) {
+        boolean isPartial = asked.getEpoch() == epoch && asked.getVersion() >= forgotten;
+        long since = isPartial ? asked.getVersion() : 0;
+        report.setEpoch(epoch).setVersion(version).setIsPartial(isPartial);
+        for (Map.Entry<String, Entry> entry : entries.reversed().entrySet()) {
+            if (entry.getValue().version() <= since) {
+                break;
+            }
+            report.putCopies(entry.getKey(), entry.getValue().report());
+        }
+        if (isPartial) {
+            removed.reversed().entrySet().stream()
+                    .takeWhile(gone -> gone.getValue() > since)
+                    .forEach(gone -> report.addRemoved(gone.getKey()));
+        }
+    }
+}

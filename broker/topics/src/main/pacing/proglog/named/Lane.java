@@ -1,0 +1,123 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Runs steps of one kind, a limited number at a time, and the most urgent first. Thread-safe.
+///
+/// Under overload, a thousand steps at once would all time out, and begin again. A few at a time
+/// finish. A step that outlasts the lane's patience no longer counts, so that steps which hang stop
+/// no others. Steps run on platform threads, because a hung disk would block a virtual thread's
+/// carrier.
+final class Lane {
+
+    private static final long SORT_NANOS = Duration.ofMillis(50).toNanos();
+
+    private record Step(Supplier<Urgency> urgency, Runnable work, CompletableFuture<Void> end) {}
+
+    private final String name;
+    private final int width;
+    private final long patienceNanos;
+    // Guarded by this.
+    private final List<Step> waiting = new ArrayList<>();
+    private final Map<Thread, Long> running = new HashMap<>(); // with the time when its step began
+    private long sortedNanos;
+    private int sorted; // how many of the waiting steps are in the order of their urgency
+
+    Lane(String name, int width, Duration patience) {
+        this.name = name;
+        this.width = width;
+        this.patienceNanos = patience.toNanos();
+    }
+
+    /// Runs `work` when it is its turn. The result completes when `work` has ended.
+    ///
+    /// @param urgency may change while the step waits, and must not block
+    CompletableFuture<Void> add(Supplier<Urgency> urgency, Runnable work) {
+        Step step = new Step(urgency, work, new CompletableFuture<>());
+        synchronized (this) {
+            waiting.add(step);
+        }
+        advance();
+        return step.end();
+    }
+
+    /// Begins the steps for which there is room. A step that hangs makes room only with a call.
+    void advance() {
+        for (var next = recruit(); next.isPresent(); next = recruit()) {
+            next.get().start();
+        }
+    }
+
+    private synchronized Optional<Thread> recruit() {
+        return next().map(first -> {
+            Thread thread = Thread.ofPlatform().daemon().name(name).unstarted(() -> work(first));
+            running.put(thread, System.nanoTime());
+            return thread;
+        });
+    }
+
+    private void work(Step first) {
+        for (Optional<Step> step = Optional.of(first); step.isPresent(); step = goOn()) {
+            try {
+                step.get().work().run();
+                step.get().end().complete(null);
+            } catch (RuntimeException | Error failure) {
+                step.get().end().completeExceptionally(failure);
+                Thread.currentThread()
+                        .getUncaughtExceptionHandler()
+                        .uncaughtException(Thread.currentThread(), failure);
+            }
+        }
+    }
+
+    private synchronized Optional<Step> goOn() {
+        running.remove(Thread.currentThread());
+        Optional<Step> next = next();
+        next.ifPresent(_ -> running.put(Thread.currentThread(), System.nanoTime()));
+        return next;
+    }
+
+    private Optional<Step> next() {
+        long now = System.nanoTime();
+        if (waiting.isEmpty()
+                || running.values().stream().filter(began -> now - began < patienceNanos).count()
+                        >= width) {
+            return Optional.empty();
+        }
+        if (sorted == 0 || now - sortedNanos >= SORT_NANOS) {
+            sort();
+            sortedNanos = now;
+        }
+        sorted--;
+        return Optional.of(waiting.removeFirst());
+    }
+
+    // Each urgency is asked once, because it may change meanwhile. Equal steps keep their order.
+    private void sort() {
+        NavigableMap<Urgency, List<Step>> byUrgency = new TreeMap<>();
+        waiting.forEach(step ->
+                byUrgency.computeIfAbsent(step.urgency().get(), _ -> new ArrayList<>()).add(step));
+        waiting.clear();
+        byUrgency.descendingMap().values().forEach(waiting::addAll);
+        sorted = waiting.size();
+    }
+
+    /// Whether steps wait for their turn.
+    synchronized boolean isCrowded() {
+        return !waiting.isEmpty() && running.size() >= width;
+    }
+
+    /// Whether no step waits or runs.
+    synchronized boolean isIdle() {
+        return waiting.isEmpty() && running.isEmpty();
+    }
+}

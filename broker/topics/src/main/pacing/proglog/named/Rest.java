@@ -1,0 +1,77 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.List;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.NodeReport;
+
+/// Says by the reports whether the replica on `node` may stop its Raft timers. Immutable.
+///
+/// ```text
+///   a follower    has applied all that its leader reports, in the leader's term   ─▶ is quiescent
+///   the leader    sees every follower that is up quiescent, and a majority        ─▶ is quiescent
+/// ```
+///
+/// The leader comes last, so no follower misses its heartbeats. The rule is checked again after
+/// each change, and a replica wakes when it no longer holds: the nodes' reports take the place of
+/// each partition's heartbeats. A follower that is down keeps no partition awake. One of an earlier
+/// version never reports that it is quiescent, and so keeps getting heartbeats.
+///
+/// @param own the present state of that replica
+record Rest(ReplicaSet replicas, String node, CopyReport own) {
+
+    /// How long a partition stays awake after its last entry or election.
+    static final Duration IDLE = Duration.ofSeconds(5);
+
+    boolean isAllowed() {
+        return own.getProblem().isEmpty()
+                && !own.getIsOrphaned()
+                && !own.getIsBehind()
+                && !own.getNeedsEntry()
+                && voters().contains(node)
+                && openPeers().stream()
+                        .allMatch(other -> replicas.report(other).getTerm() <= own.getTerm())
+                && (own.getLeads() ? haveFollowersSettled() : hasLeaderSettled());
+    }
+
+    private List<String> voters() {
+        return replicas.partition().getCopiesList().stream()
+                .filter(Assignments::votes)
+                .map(CopyState::getNode)
+                .toList();
+    }
+
+    private List<String> openPeers() {
+        return replicas.partition().getCopiesList().stream()
+                .map(CopyState::getNode)
+                .filter(other -> !other.equals(node) && replicas.report(other).getIsOpen())
+                .toList();
+    }
+
+    private boolean hasLeaderSettled() {
+        return openPeers().stream()
+                .filter(other -> replicas.report(other).getLeads() && agrees(other))
+                .anyMatch(leader ->
+                        replicas.reports()
+                                .apply(leader)
+                                .filter(NodeReport::getIsStopping)
+                                .isEmpty());
+    }
+
+    private boolean haveFollowersSettled() {
+        List<String> followers = openPeers();
+        List<String> voters = voters();
+        return followers.stream()
+                        .allMatch(one -> agrees(one) && replicas.report(one).getIsQuiescent())
+                && 2 * (1 + followers.stream().filter(voters::contains).count()) > voters.size();
+    }
+
+    private boolean agrees(String other) {
+        CopyReport its = replicas.report(other);
+        return its.getProblem().isEmpty()
+                && its.getTerm() == own.getTerm()
+                && its.hasLastIndex()
+                && its.getLastIndex() == own.getLastIndex();
+    }
+}

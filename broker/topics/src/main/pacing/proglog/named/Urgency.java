@@ -1,0 +1,38 @@
+package proglog.named;
+
+import java.util.Arrays;
+
+/// How soon a partition needs its next step, from the least urgent to the most.
+enum Urgency {
+    /// No client is known to wait.
+    NONE(0),
+    /// The step continues work that has begun.
+    BEGUN(0),
+    /// A client has asked for the partition, and has found no leader.
+    ASKED(1),
+    /// Records were appended since the partition last rested.
+    IN_USE(2);
+
+    private final int reported;
+
+    Urgency(int reported) {
+        this.reported = reported;
+    }
+
+    /// The number for a replica's report.
+    int reported() {
+        return reported;
+    }
+
+    /// The urgency that a replica has reported.
+    static Urgency of(int reported) {
+        return Arrays.stream(values())
+                .filter(one -> one.reported == reported)
+                .findFirst()
+                .orElse(IN_USE);
+    }
+
+    Urgency atLeast(Urgency other) {
+        return compareTo(other) >= 0 ? this : other;
+    }
+}

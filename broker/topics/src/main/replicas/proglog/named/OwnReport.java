@@ -1,0 +1,127 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import proglog.Deadline;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.ReportRequest;
+
+/// What this node says about itself and its replicas. Only a replica that is awake, or that the
+/// reconciler has looked at, is asked again. Thread-safe.
+final class OwnReport {
+
+    private static final Duration FRESH = Duration.ofMillis(200);
+
+    private final ReplicaContext node;
+    private final Map<Long, ReplicaLifecycle> replicas;
+    private final Map<Long, String> groups = new ConcurrentHashMap<>(); // under which they report
+    private final Map<Long, CopyReport> announced = new HashMap<>(); // by the reconciler's thread
+    private final ReportJournal brief = new ReportJournal();
+    private final ReportJournal detailed = new ReportJournal();
+    private final Set<Long> staleDetails = ConcurrentHashMap.newKeySet();
+    private volatile Deadline fresh = Deadline.after(Duration.ZERO);
+    private volatile boolean isStopping; // only ever becomes true
+
+    /// @param replicas by the partition's id, as they change
+    OwnReport(ReplicaContext node, Map<Long, ReplicaLifecycle> replicas) {
+        this.node = node;
+        this.replicas = replicas;
+    }
+
+    /// Reports the replica `id` under the name `group` from now on, or not at all. Returns whether
+    /// other nodes should hear of its change at once. For the reconciler's thread.
+    boolean update(long id, Optional<String> group) {
+        String before = group.isPresent() ? groups.put(id, group.get()) : groups.remove(id);
+        boolean isGone = before != null && !group.equals(Optional.of(before));
+        if (isGone) {
+            brief.remove(before);
+            detailed.remove(before);
+        }
+        if (group.isEmpty()) {
+            staleDetails.remove(id);
+            announced.remove(id);
+            return isGone;
+        }
+        staleDetails.add(id);
+        refresh(brief, id, false);
+        CopyReport state = withoutProgress(brief.get(group.get()));
+        return !state.equals(announced.put(id, state)) || isGone;
+    }
+
+    // Offsets change with each append, and nothing waits for a partition to become quiescent.
+    private static CopyReport withoutProgress(CopyReport report) {
+        return report.toBuilder()
+                .clearNext()
+                .clearLastIndex()
+                .clearCommittedEnd()
+                .clearIsQuiescent()
+                .clearUrgency()
+                .build();
+    }
+
+    private void refresh(ReportJournal journal, long id, boolean isDetailed) {
+        ReplicaLifecycle replica = replicas.get(id);
+        String group = groups.get(id);
+        if (replica != null && group != null) {
+            journal.put(group, () -> replica.report(isDetailed));
+            if (!group.equals(groups.get(id))) { // it was removed meanwhile
+                journal.remove(group);
+            }
+        }
+    }
+
+    void stop() {
+        isStopping = true;
+    }
+
+    NodeReport report(ReportRequest asked) {
+        NodeReport.Builder report = aboutNode();
+        if (asked.getIsDetailed()) {
+            report.setSpareBytes(node.disk().spare());
+            addDetails(report, asked);
+            return report.build();
+        }
+        if (fresh.hasPassed()) {
+            fresh = Deadline.after(FRESH);
+            node.agenda().awake().forEach(id -> refresh(brief, id, false));
+        }
+        brief.addTo(report, asked);
+        return report.build();
+    }
+
+    // A second caller must not pass the replicas that the first is still asking.
+    private synchronized void addDetails(NodeReport.Builder report, ReportRequest asked) {
+        staleDetails.addAll(node.agenda().awake());
+        for (long id : staleDetails) {
+            staleDetails.remove(id);
+            refresh(detailed, id, true);
+        }
+        detailed.addTo(report, asked);
+    }
+
+    private NodeReport.Builder aboutNode() {
+        NodeReport.Builder report =
+                NodeReport.newBuilder()
+                        .setRoomBytes(node.disk().room())
+                        .setFormat(ClusterFormat.OWN)
+                        .putAllKnownFormats(node.reports().formats())
+                        .setMaxCopies(node.maxReplicas())
+                        .setZone(node.zone())
+                        .putAllKnownZones(node.reports().zones())
+                        .setIsDraining(node.isDraining().get())
+                        .setIsMarkedDraining(
+                                NodeEntries.isDraining(node.registry().known(), node.name()))
+                        .setIsStopping(isStopping)
+                        .setIsOpening(node.lanes().files().isCrowded())
+                        .setPlacement(node.catalogue().state().getPlacement())
+                        .setRegistryRevision(node.registry().known().getRevision())
+                        .setKafkaAddr(node.kafkaAddress().get());
+        node.reports().commonConfig().addTo(report);
+        return report;
+    }
+}

@@ -1,0 +1,107 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+
+/// The node `a` leads, and `b` and `c` follow with all its entries.
+final class RestTest {
+
+    private final LogState.Builder partition = LogState.newBuilder().setId(1);
+    private final Map<String, CopyReport.Builder> reports = new HashMap<>();
+
+    RestTest() {
+        for (String node : List.of("a", "b", "c")) {
+            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
+            reports.put(
+                    node,
+                    CopyReport.newBuilder()
+                            .setIsOpen(true)
+                            .setTerm(4)
+                            .setLastIndex(9)
+                            .setLeads(node.equals("a"))
+                            .setIsQuiescent(!node.equals("a")));
+        }
+    }
+
+    private CopyReport.Builder on(String node) {
+        return Objects.requireNonNull(reports.get(node));
+    }
+
+    private boolean mayRest(String node) {
+        LogState state = partition.build();
+        ReplicaSet replicas =
+                new ReplicaSet(
+                        state,
+                        name ->
+                                Optional.ofNullable(reports.get(name))
+                                        .map(its ->
+                                                NodeReport.newBuilder()
+                                                        .putCopies(
+                                                                Assignments.group(state),
+                                                                its.build())
+                                                        .build()));
+        return new Rest(replicas, node, on(node).build()).isAllowed();
+    }
+
+    @Test
+    void theLeaderRestsOnlyAfterEachFollowerThatIsUp() {
+        on("b").setIsQuiescent(false);
+        assertThat(mayRest("b")).isTrue();
+        assertThat(mayRest("a")).isFalse();
+
+        on("b").setIsQuiescent(true);
+        assertThat(mayRest("a")).isTrue();
+    }
+
+    @Test
+    void aFollowerThatIsDownKeepsNoPartitionAwakeButALostMajorityDoes() {
+        reports.remove("c");
+        assertThat(mayRest("a")).isTrue();
+        assertThat(mayRest("b")).isTrue();
+
+        reports.remove("b");
+        assertThat(mayRest("a")).isFalse();
+    }
+
+    @Test
+    void aFollowerWakesWhenItsLeaderIsDownOrStalled() {
+        on("a").setProblem("the disk does not respond");
+        assertThat(mayRest("b")).isFalse();
+
+        reports.remove("a");
+        assertThat(mayRest("b")).isFalse();
+    }
+
+    @Test
+    void aLeaderWakesWhenItHearsOfALaterTerm() {
+        on("b").setTerm(5).setLeads(true);
+
+        assertThat(mayRest("a")).isFalse();
+        assertThat(mayRest("c")).isFalse();
+    }
+
+    @Test
+    void aMissingEntryKeepsTheFollowerAndTheLeaderAwake() {
+        on("c").setLastIndex(8);
+
+        assertThat(List.of(mayRest("a"), mayRest("b"), mayRest("c")))
+                .containsExactly(false, true, false);
+    }
+
+    @Test
+    void aReplicaThatJoinsStaysAwake() {
+        partition.getCopiesBuilder(2).setPhase(Phase.PHASE_JOINING);
+
+        assertThat(mayRest("c")).isFalse();
+    }
+}
