@@ -41,8 +41,20 @@ final class KafkaCluster implements AutoCloseable {
     /// brokers have joined.
     static KafkaCluster start(KafkaPrograms programs, Path directory, Encryption encryption)
             throws IOException, InterruptedException {
+        return start(programs, directory, encryption, Map.of());
+    }
+
+    /// The same with further `settings` of the brokers.
+    static KafkaCluster start(
+            KafkaPrograms programs,
+            Path directory,
+            Encryption encryption,
+            Map<String, String> settings)
+            throws IOException, InterruptedException {
         List<Integer> ports = FreePorts.row(2 * NODES);
         Map<String, String> security = encryption.kafkaSettings(Files.createDirectories(directory));
+        Map<String, String> brokerSettings = new HashMap<>(security);
+        brokerSettings.putAll(settings);
         Map<String, String> clientSettings = new HashMap<>(security);
         clientSettings.put(
                 CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, addresses(ports.subList(0, NODES)));
@@ -52,7 +64,7 @@ final class KafkaCluster implements AutoCloseable {
                 servers -> {
                     List<Path> homes = new ArrayList<>();
                     for (int node = 0; node < NODES; node++) {
-                        homes.add(home(directory, ports, node, security));
+                        homes.add(home(directory, ports, node, brokerSettings));
                     }
                     programs.format(homes);
                     for (Path home : homes) {
@@ -85,14 +97,14 @@ final class KafkaCluster implements AutoCloseable {
     }
 
     private static Path home(
-            Path directory, List<Integer> ports, int node, Map<String, String> security)
+            Path directory, List<Integer> ports, int node, Map<String, String> settings)
             throws IOException {
         Path home = Files.createDirectories(directory.resolve("kafka-" + node)).toAbsolutePath();
         String controllers =
                 IntStream.range(0, NODES)
                         .mapToObj(each -> each + "@" + HOST + ports.get(NODES + each))
                         .collect(Collectors.joining(","));
-        String protocol = security.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG);
+        String protocol = settings.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG);
         Files.writeString(
                 home.resolve(KafkaPrograms.SETTINGS),
                 """
@@ -116,7 +128,7 @@ final class KafkaCluster implements AutoCloseable {
                                 protocol,
                                 protocol,
                                 home.resolve("data"),
-                                lines(security)));
+                                lines(settings)));
         return home;
     }
 
@@ -139,7 +151,7 @@ final class KafkaCluster implements AutoCloseable {
         }
     }
 
-    private void requireAlive() throws IOException {
+    void requireAlive() throws IOException {
         for (Server each : servers) {
             each.requireAlive();
         }

@@ -23,6 +23,24 @@ final class OurBrokers {
     /// Starts a cluster in a new `directory`. Returns when all nodes have joined.
     static KafkaCluster start(ServeCommand serve, String version, Path directory, boolean hasTls)
             throws IOException, InterruptedException {
+        return start(serve, version, directory, hasTls, freePorts(), List.of(), List.of());
+    }
+
+    /// The ports of each node, and a last set from which the nodes take their Kafka ports.
+    static List<Ports> freePorts() {
+        return Ports.free(NODES + 1);
+    }
+
+    /// The same on these [#freePorts], with further options of the JVMs and of `serve`.
+    static KafkaCluster start(
+            ServeCommand serve,
+            String version,
+            Path directory,
+            boolean hasTls,
+            List<Ports> ports,
+            List<String> jvmOptions,
+            List<String> options)
+            throws IOException, InterruptedException {
         Path home = Files.createDirectories(directory).toAbsolutePath();
         serve.copyAcl(home);
         LoopbackTls.create(home.resolve("certs")).close();
@@ -30,7 +48,6 @@ final class OurBrokers {
                 hasTls
                         ? Encryption.mutualTls(TlsFiles.in(home.resolve("certs"), "root"))
                         : Encryption.none();
-        List<Ports> ports = Ports.free(NODES + 1);
         Ports spare = ports.getLast();
         List<Integer> kafkaPorts = List.of(spare.rpc(), spare.gossip(), spare.raft());
         Map<String, String> client = new HashMap<>(encryption.kafkaSettings(home));
@@ -42,6 +59,8 @@ final class OurBrokers {
                 servers -> {
                     for (int node = 0; node < NODES; node++) {
                         List<String> command = new ArrayList<>(serve.ofNode(home, ports, node));
+                        command.addAll(command.indexOf("-cp"), jvmOptions);
+                        command.addAll(options);
                         command.add("--kafka-port=" + kafkaPorts.get(node));
                         command.add("--kafka-plaintext=" + !hasTls);
                         servers.add(Server.start(command, home.resolve("node-" + node)));

@@ -50,6 +50,11 @@ final class Server implements AutoCloseable {
         return home;
     }
 
+    /// The file with its output.
+    Path output() {
+        return output;
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }

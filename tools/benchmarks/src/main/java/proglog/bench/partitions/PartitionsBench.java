@@ -1,0 +1,234 @@
+package proglog.bench.partitions;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import proglog.bench.Logging;
+import proglog.bench.MachineInfo;
+import proglog.bench.Scratch;
+import proglog.bench.SourceCommit;
+import proglog.bench.cluster.ServeCommand;
+import proglog.bench.compare.others.ThreeBrokers;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/// `proglog bench partitions`: what many idle partitions cost, beside Kafka.
+@Command(
+        name = "proglog bench partitions",
+        sortOptions = false,
+        description = {
+            "Measures three nodes of Proglog and then three of Kafka, each without and with many"
+                    + " idle partitions, and prints a table with Proglog's aims. A system takes"
+                    + " about five minutes, or three with --quick. Needs Linux."
+        },
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:all figures were measured, whether or not they meet the aims",
+            "1:a wait reached its limit, or a call failed; the other figures are in the table",
+            "2:the options are wrong, or nothing could be measured"
+        })
+public final class PartitionsBench implements Callable<Integer> {
+
+    private static final String PROGLOG = "proglog";
+    private static final String KAFKA = "kafka";
+    private static final long DISK_BYTES = 10L << 30;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "Partitions of the full cluster (default: 2000).")
+    private int partitions = 2_000;
+
+    @Option(
+            names = "--busy",
+            paramLabel = "N",
+            description = "How many of them the load writes to (default: 50).")
+    private int busy = 50;
+
+    @Option(
+            names = "--only",
+            paramLabel = "SYSTEM",
+            description = "Measure only proglog, or only kafka.")
+    private Optional<String> only = Optional.empty();
+
+    @Option(names = "--quick", description = "Do a shorter, less precise run.")
+    private boolean isQuick;
+
+    @Option(
+            names = "--window",
+            paramLabel = "SECONDS",
+            description =
+                    "How long idle nodes and the write rate are measured (default: 15, or 6 with"
+                            + " --quick).")
+    private Optional<Integer> windowSeconds = Optional.empty();
+
+    @Option(
+            names = "--jvm-option",
+            paramLabel = "OPTION",
+            description =
+                    "An option for the JVMs of Proglog's nodes, as in --jvm-option=-Xmx2g. May be"
+                            + " repeated.")
+    private List<String> jvmOptions = new ArrayList<>();
+
+    @Option(
+            names = "--checkout",
+            paramLabel = "DIR",
+            description = "Run the nodes of this built checkout as Proglog.")
+    private Optional<Path> checkout = Optional.empty();
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "The directory for the data, about 10 GiB (default: the temporary directory).")
+    private Path directory = Path.of(System.getProperty("java.io.tmpdir", "."));
+
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description = "Write the figures to this file as JSON.")
+    private Optional<Path> json = Optional.empty();
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    private boolean unusedHelp; // picocli acts on it
+
+    private interface Starter {
+        ThreeBrokers start(Path home) throws IOException, InterruptedException;
+    }
+
+    private PartitionsBench() {}
+
+    /// Runs the command line, and exits with its exit code.
+    public static void main(String[] args) {
+        Logging.toStandardError();
+        System.exit(commandLine().execute(args));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new PartitionsBench()).setExpandAtFiles(false);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Plan plan = plan();
+        try {
+            PartitionsReport report = measure(plan);
+            spec.commandLine().getOut().print(new PartitionsTable(report).toMarkdown());
+            spec.commandLine().getOut().flush();
+            if (json.isPresent()) {
+                JsonMapper mapper =
+                        JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+                Files.writeString(json.get(), mapper.writeValueAsString(report) + "\n");
+            }
+            if (report.systems().allMatch(system -> system.figures().isEmpty())) {
+                return CommandLine.ExitCode.USAGE;
+            }
+            return report.systems().allMatch(system -> system.failures().isEmpty()) ? 0 : 1;
+        } catch (IOException failure) {
+            spec.commandLine().getErr().println("proglog bench partitions: " + failure);
+            return CommandLine.ExitCode.USAGE;
+        }
+    }
+
+    private Plan plan() {
+        try {
+            if (!includes(PROGLOG) && !includes(KAFKA)) {
+                throw new IllegalArgumentException(
+                        "--only is %s, must be proglog or kafka".formatted(only.orElseThrow()));
+            }
+            Duration window = Duration.ofSeconds(windowSeconds.orElse(isQuick ? 6 : 15));
+            return new Plan(partitions, busy, window, isQuick);
+        } catch (IllegalArgumentException mistake) {
+            throw new ParameterException(spec.commandLine(), mistake.getMessage());
+        }
+    }
+
+    private boolean includes(String system) {
+        return only.map(system::equals).orElse(true);
+    }
+
+    private PartitionsReport measure(Plan plan) throws IOException, InterruptedException {
+        MachineInfo machine = MachineInfo.here(Files.createDirectories(directory));
+        ServeCommand serve = checkout.map(ServeCommand::new).orElseGet(ServeCommand::here);
+        List<String> options = List.of("--max-log-copies=" + plan.replicaLimit());
+        Starter ours = home -> ThreeBrokers.startProglog(home, serve, jvmOptions, options);
+        return new PartitionsReport(
+                SourceCommit.current(),
+                isQuick ? "quick" : "full",
+                machine,
+                partitions,
+                busy,
+                includes(PROGLOG) ? Optional.of(measure("Proglog", ours, plan)) : Optional.empty(),
+                includes(KAFKA)
+                        ? Optional.of(measure("Kafka", ThreeBrokers::startKafka, plan))
+                        : Optional.empty());
+    }
+
+    private SystemResult measure(String name, Starter starter, Plan plan)
+            throws IOException, InterruptedException {
+        Consumer<String> progress = line -> show(name, line);
+        try (Scratch scratch = Scratch.create(directory, DISK_BYTES)) {
+            progress.accept("starting three nodes");
+            ThreeBrokers brokers;
+            try {
+                brokers = starter.start(scratch.next());
+            } catch (IOException failure) {
+                return new SystemResult(
+                        name, Map.of(), List.of(), List.of("starting: " + failure.getMessage()));
+            }
+            try (brokers) {
+                for (int node = 0; node < brokers.processes().size(); node++) {
+                    progress.accept(
+                            "  node %s is process %s, in %s"
+                                    .formatted(
+                                            node,
+                                            brokers.processes().get(node),
+                                            brokers.serverLogs().get(node).getParent()));
+                }
+                SystemResult result =
+                        PartitionsRun.of(
+                                (name + " " + brokers.version()).strip(), brokers, plan, progress);
+                if (!result.failures().isEmpty()) {
+                    progress.accept("the server logs are in " + keep(brokers.serverLogs()));
+                }
+                return result;
+            }
+        }
+    }
+
+    private Path keep(List<Path> logs) throws IOException {
+        Path kept = Files.createTempDirectory(directory, "proglog-bench-logs-");
+        for (int node = 0; node < logs.size(); node++) {
+            Files.copy(logs.get(node), kept.resolve("node-%s.log".formatted(node)));
+        }
+        return kept;
+    }
+
+    private void show(String system, String line) {
+        LocalTime now = LocalTime.now(ZoneId.systemDefault());
+        spec.commandLine()
+                .getErr()
+                .println(String.format(Locale.ROOT, "%tT %s: %s", now, system, line));
+    }
+}

@@ -1,0 +1,255 @@
+package proglog.bench.partitions;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+import proglog.bench.Await;
+import proglog.bench.Numbers;
+import proglog.bench.RawFiles;
+import proglog.bench.Samples;
+import proglog.bench.compare.others.ThreeBrokers;
+
+/// Measures one system, first without the idle partitions and then with them. Both halves have the
+/// same phases in the same order, so that each figure has a baseline from equally warm JVMs. For
+/// one thread only.
+final class PartitionsRun {
+
+    private static final int TURNS = 3;
+    private static final int UNCOUNTED_CREATIONS = 3;
+    private static final double STEADY = 1.1;
+    private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
+    private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
+    private static final int PROBE_MILLIS = 5_000;
+
+    private final ThreeBrokers brokers;
+    private final Topics topics;
+    private final Footprint footprint;
+    private final Plan plan;
+    private final Consumer<String> progress;
+    private final Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+
+    private interface Phase {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private PartitionsRun(
+            ThreeBrokers brokers, Topics topics, Plan plan, Consumer<String> progress) {
+        this.brokers = brokers;
+        this.topics = topics;
+        this.footprint = new Footprint(brokers);
+        this.plan = plan;
+        this.progress = progress;
+    }
+
+    /// Measures nodes that have no topics yet. The result has the failure of each phase that
+    /// failed.
+    static SystemResult of(String name, ThreeBrokers brokers, Plan plan, Consumer<String> progress)
+            throws InterruptedException {
+        try (Topics topics = Topics.connect(brokers, plan.patience())) {
+            PartitionsRun run = new PartitionsRun(brokers, topics, plan, progress);
+            if (run.measureFew()) {
+                run.measureMany();
+            }
+            return new SystemResult(name, run.figures, run.notes, run.failures);
+        }
+    }
+
+    private boolean measureFew() throws InterruptedException {
+        Map<String, Integer> busy = Map.of(Plan.BUSY_TOPIC, plan.busy());
+        if (!phase("creating the busy partitions", () -> create(busy))) {
+            return false;
+        }
+        phase(
+                "the busy partitions alone",
+                () -> load(plan.warmUp(), Metric.WRITES_FEW, Metric.P50_FEW, Metric.P99_FEW));
+        if (!phase("deleting the busy partitions", () -> topics.delete(busy.keySet()))) {
+            return false;
+        }
+        phase("creating topics on the empty cluster", () -> createMore(Metric.CREATE_FEW));
+        phase("idle without partitions", () -> idle(Metric.IDLE_CPU_FEW));
+        return true;
+    }
+
+    private void measureMany() throws InterruptedException {
+        if (!phase("creating %s partitions".formatted(plan.partitions()), this::fill)) {
+            return;
+        }
+        phase(
+                "the busy partitions beside the idle ones",
+                () -> load(plan.window(), Metric.WRITES_MANY, Metric.P50_MANY, Metric.P99_MANY));
+        phase("creating topics on the full cluster", () -> createMore(Metric.CREATE_MANY));
+        phase("idle with all partitions", () -> idle(Metric.IDLE_CPU_MANY));
+        phase("memory and files", this::weigh);
+        phase("killing a node", this::killAndRestart);
+    }
+
+    /// Runs `phase`, and returns whether it succeeded.
+    private boolean phase(String name, Phase phase) throws InterruptedException {
+        progress.accept(name);
+        try {
+            phase.run();
+            return true;
+        } catch (IOException | KafkaException failure) {
+            failures.add("%s: %s".formatted(name, failure.getMessage()));
+            progress.accept("FAILED: " + failures.getLast());
+            return false;
+        }
+    }
+
+    private void put(Metric metric, double value) {
+        figures.put(metric, Numbers.round(value));
+        progress.accept("  %s: %s".formatted(metric.words(), Numbers.show(value)));
+    }
+
+    private void create(Map<String, Integer> partitions) throws IOException, InterruptedException {
+        topics.create(partitions);
+        topics.awaitInSync(partitions.keySet());
+    }
+
+    private void fill() throws IOException, InterruptedException {
+        double before = footprint.diskKibibytes();
+        long start = System.nanoTime();
+        create(plan.topics());
+        put(Metric.CREATE_ALL, RawFiles.seconds(start));
+        settle(Metric.DISK);
+        put(Metric.DISK, (footprint.diskKibibytes() - before) / plan.partitions());
+    }
+
+    private void load(Duration warmUp, Metric rate, Metric median, Metric p99)
+            throws IOException, InterruptedException {
+        try (Writes writes = Writes.connect(brokers, plan)) {
+            if (!warmUp(writes, warmUp)) {
+                notes.add("the rate was still rising before \"%s\"".formatted(rate.words()));
+            }
+            progress.accept("  measuring");
+            Duration turn = plan.window().dividedBy(TURNS);
+            double[] rates = new double[TURNS];
+            List<Samples> latencies = new ArrayList<>();
+            for (int i = 0; i < TURNS; i++) {
+                rates[i] = writes.rate(turn);
+                latencies.add(writes.latencies(turn));
+            }
+            put(rate, Samples.of(rates).median());
+            put(median, Samples.median(latencies, Samples::median));
+            put(p99, Samples.median(latencies, samples -> samples.percentile(99)));
+        }
+    }
+
+    // Runs for `least`, and up to half as long again until the rate is steady. Returns whether it
+    // is.
+    private boolean warmUp(Writes writes, Duration least) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        List<Double> rates = new ArrayList<>();
+        do {
+            rates.add(writes.rate(WARM_UP_TURN));
+            var _ = writes.latencies(WARM_UP_TURN.dividedBy(4));
+        } while (RawFiles.seconds(start) < least.toSeconds() * (isSteady(rates) ? 1 : 1.5));
+        progress.accept(
+                "  warm-up, writes/s: "
+                        + String.join("; ", rates.stream().map(Numbers::show).toList()));
+        return isSteady(rates);
+    }
+
+    /// Whether neither of the last two `rates` is more than a tenth above the best one before them.
+    static boolean isSteady(List<Double> rates) {
+        int earlier = rates.size() - 2;
+        return earlier > 0
+                && Collections.max(rates) <= STEADY * Collections.max(rates.subList(0, earlier));
+    }
+
+    private void createMore(Metric metric) throws IOException, InterruptedException {
+        List<String> names = new ArrayList<>();
+        List<Double> millis = new ArrayList<>();
+        while (names.size() < UNCOUNTED_CREATIONS + plan.creations()) {
+            String name = "more-%s-%s".formatted(metric.name(), names.size());
+            long start = System.nanoTime();
+            topics.create(Map.of(name, 1));
+            millis.add(1e3 * RawFiles.seconds(start));
+            names.add(name);
+            topics.awaitInSync(Set.of(name));
+        }
+        put(
+                metric,
+                Samples.median(
+                        millis.subList(UNCOUNTED_CREATIONS, millis.size()), Double::doubleValue));
+        topics.delete(names);
+    }
+
+    private void idle(Metric metric) throws IOException, InterruptedException {
+        settle(metric);
+        progress.accept("  measuring");
+        put(metric, footprint.cpuPercent(plan.window()));
+    }
+
+    private void settle(Metric next) throws IOException, InterruptedException {
+        if (!footprint.settle()) {
+            notes.add("the CPU time was still falling before \"%s\"".formatted(next.words()));
+        }
+    }
+
+    private void weigh() throws IOException {
+        brokers.requireAlive();
+        put(Metric.MEMORY, footprint.anonymousMebibytes());
+        put(Metric.MAPPED_MEMORY, footprint.residentMebibytes());
+        put(Metric.OPEN_FILES, footprint.openFiles());
+    }
+
+    private void killAndRestart() throws IOException, InterruptedException {
+        Map.Entry<Integer, Integer> most =
+                topics.leaderships(plan.topics().keySet()).entrySet().stream()
+                        .max(Map.Entry.comparingByValue())
+                        .orElseThrow(() -> new IOException("no partition has a leader"));
+        int node = most.getKey();
+        try (Writes writes = Writes.connectForFailover(brokers, plan)) {
+            notes.add("the killed node led %s partitions".formatted(most.getValue()));
+            phase("kill -9 of node " + node, () -> failOver(node, writes));
+        }
+        phase("restarting node " + node, () -> restart(node));
+    }
+
+    private void failOver(int node, Writes writes) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        brokers.kill(node);
+        writes.appendToEach(plan.topics());
+        put(Metric.FAILOVER, RawFiles.seconds(start));
+    }
+
+    private void restart(int node) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        brokers.restart(node);
+        progress.accept("  its process is " + brokers.processes().get(node));
+        Optional<URI> probe = brokers.readinessProbe(node);
+        if (probe.isPresent()) {
+            Await.until(
+                    "the node is ready", plan.patience(), PROBE_PAUSE, () -> isReady(probe.get()));
+        } else {
+            topics.awaitInSync(plan.topics().keySet()); // the appends have taken it out of each ISR
+        }
+        put(Metric.RESTART, RawFiles.seconds(start));
+    }
+
+    private boolean isReady(URI probe) throws IOException {
+        brokers.requireAlive();
+        var connection = (HttpURLConnection) probe.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout(PROBE_MILLIS);
+        connection.setReadTimeout(PROBE_MILLIS);
+        try {
+            return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } finally {
+            connection.disconnect();
+        }
+    }
+}

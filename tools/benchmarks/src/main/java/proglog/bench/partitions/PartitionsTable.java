@@ -1,0 +1,115 @@
+package proglog.bench.partitions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.DoublePredicate;
+import proglog.bench.Numbers;
+
+/// Formats a report as Markdown, and holds Proglog's figures against the aims. Immutable.
+record PartitionsTable(PartitionsReport report) {
+
+    private static final String ABSENT = "–";
+    private static final double A_FIFTH_MORE = 1.2;
+    private static final double A_FIFTH_LESS = 0.8;
+    private static final double DISK_KIB = 100;
+
+    String toMarkdown() {
+        List<String> lines = new ArrayList<>();
+        lines.add(report.machine().origin(report.commit(), report.scale()));
+        lines.add("");
+        lines.add(
+                String.format(
+                        Locale.ROOT,
+                        "| %,d partitions, %,d of them busy | Proglog | %s | ratio | aim |",
+                        report.partitions(),
+                        report.busy(),
+                        report.kafka().map(SystemResult::name).orElse("Kafka")));
+        lines.add("|---|---:|---:|---:|---|");
+        for (Metric metric : Metric.values()) {
+            lines.add(row(metric));
+        }
+        lines.add("");
+        for (SystemResult system : report.systems().toList()) {
+            system.notes().forEach(note -> lines.add("- %s: %s.".formatted(system.name(), note)));
+            system.failures()
+                    .forEach(why -> lines.add("- %s FAILED: %s".formatted(system.name(), why)));
+        }
+        return String.join("\n", lines).strip() + "\n";
+    }
+
+    private String row(Metric metric) {
+        return "| %s | %s | %s | %s | %s |"
+                .formatted(
+                        metric.words(),
+                        show(ours(metric)),
+                        show(kafkas(metric)),
+                        show(overKafka(metric)),
+                        aim(metric));
+    }
+
+    private String aim(Metric metric) {
+        return switch (metric) {
+            case IDLE_CPU_MANY -> atMostAbove(2, metric, Metric.IDLE_CPU_FEW);
+            case WRITES_MANY ->
+                    verdict(
+                            "at least 0.8 times the row above",
+                            ratio(ours(metric), ours(Metric.WRITES_FEW)),
+                            ratio -> ratio >= A_FIFTH_LESS);
+            case P50_MANY -> atMostAbove(A_FIFTH_MORE, metric, Metric.P50_FEW);
+            case P99_MANY -> atMostAbove(A_FIFTH_MORE, metric, Metric.P99_FEW);
+            case CREATE_MANY ->
+                    atMostAbove(A_FIFTH_MORE, metric, Metric.CREATE_FEW)
+                            + "; "
+                            + atMostTwiceKafkas(metric);
+            case DISK -> verdict("at most 100", ours(metric), kib -> kib <= DISK_KIB);
+            case FAILOVER, MEMORY ->
+                    verdict("at most Kafka's", overKafka(metric), ratio -> ratio <= 1);
+            case RESTART -> atMostTwiceKafkas(metric);
+            default -> "";
+        };
+    }
+
+    private String atMostAbove(double factor, Metric metric, Metric above) {
+        return verdict(
+                String.format(Locale.ROOT, "at most %.1f times the row above", factor),
+                ratio(ours(metric), ours(above)),
+                ratio -> ratio <= factor);
+    }
+
+    private String atMostTwiceKafkas(Metric metric) {
+        return verdict("at most twice Kafka's", overKafka(metric), ratio -> ratio <= 2);
+    }
+
+    private static String verdict(String aim, Optional<Double> value, DoublePredicate isMet) {
+        return aim
+                + ": "
+                + value.map(own ->
+                                "%s (%s)"
+                                        .formatted(
+                                                isMet.test(own) ? "met" : "MISSED",
+                                                Numbers.show(own)))
+                        .orElse("not measured");
+    }
+
+    private Optional<Double> overKafka(Metric metric) {
+        return ratio(ours(metric), kafkas(metric));
+    }
+
+    private Optional<Double> ours(Metric metric) {
+        return report.proglog().map(system -> system.figures().get(metric));
+    }
+
+    private Optional<Double> kafkas(Metric metric) {
+        return report.kafka().map(system -> system.figures().get(metric));
+    }
+
+    private static Optional<Double> ratio(Optional<Double> value, Optional<Double> baseline) {
+        return value.flatMap(own -> baseline.filter(base -> base > 0).map(base -> own / base));
+    }
+
+    private static String show(Optional<Double> value) {
+        return value.map(Numbers::show).orElse(ABSENT);
+    }
+}
