@@ -1,11 +1,17 @@
 package proglog.torture.transactions;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.errors.InterruptException;
+import proglog.Deadline;
 
 /// Threads of clients that end together. An unexpected exception fails the run. For many threads.
 final class Crew implements AutoCloseable {
+
+    // Longer than the calls of any client's step together.
+    private static final Duration FINISH = Duration.ofMinutes(3);
 
     private final Harness harness;
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
@@ -39,11 +45,27 @@ final class Crew implements AutoCloseable {
         return isStopping;
     }
 
-    /// Waits until all clients have ended, including those that they have started.
+    /// Waits until all clients have ended, including those that they have started. A client that
+    /// takes too long is interrupted, and fails the run.
     void finish() throws InterruptedException {
+        finish(FINISH);
+    }
+
+    /// The same with another `limit` for all clients together.
+    void finish(Duration limit) throws InterruptedException {
         isStopping = true;
+        Deadline deadline = Deadline.after(limit);
         for (Thread thread = threads.peek(); thread != null; thread = threads.peek()) {
-            thread.join();
+            if (!thread.join(Duration.ofNanos(deadline.remainingNanos()))) {
+                harness.violated(
+                        Promise.PROGRESS.words(),
+                        "%s has not ended within %s s, and is at %s"
+                                .formatted(
+                                        thread.getName(),
+                                        limit.toSeconds(),
+                                        List.of(thread.getStackTrace())));
+                thread.interrupt();
+            }
             threads.remove(thread);
         }
     }
