@@ -30,6 +30,7 @@ final class BackupClient {
     private final ChannelCredentials credentials;
     private final SlowLink link;
     private final DiskBudget budget;
+    private final Duration timeout;
     private final int pauseMillis;
     private final Random random;
     private final ClientContext context;
@@ -47,9 +48,12 @@ final class BackupClient {
         this.budget = settings.budget();
         this.pauseMillis = settings.faults().isPresent() ? QUICK_RUN_PAUSE_MILLIS : PAUSE_MILLIS;
         this.random = new Random(settings.seed());
-        // A piece of a backup waits about as long as the writers take to fill one.
-        this.link =
-                new SlowLink(random, (int) settings.timing().longest().toMillis() / 50, TIMEOUT);
+        this.timeout = settings.partitionBudget().extend(TIMEOUT);
+        // A piece of a backup waits about as long as the writers take to fill one. Each partition
+        // has pieces of its own, so with hundreds the pauses are shorter.
+        int hundreds = Math.max(1, settings.partitionBudget().partitions() / 100);
+        int maxPause = (int) settings.timing().longest().toMillis() / 50 / hundreds;
+        this.link = new SlowLink(random, Math.max(1, maxPause), timeout);
         this.context = context;
         this.violations = violations;
     }
@@ -126,11 +130,11 @@ final class BackupClient {
         }
     }
 
-    private static Optional<String> restore(TortureNode node, Path file)
+    private Optional<String> restore(TortureNode node, Path file)
             throws IOException, InterruptedException {
         Process process = node.restore(file);
         try (ProcessControl _ = ProcessControl.ofChild(process)) {
-            if (!process.waitFor(TIMEOUT)) {
+            if (!process.waitFor(timeout)) {
                 return Optional.of("restore does not end");
             }
         }
@@ -143,10 +147,10 @@ final class BackupClient {
             throws IOException, InterruptedException {
         node.start(NodeStarter.Mode.RESTORED);
         try (NodeConnections own = NodeConnections.open(List.of(node), credentials)) {
-            if (!ClusterObserver.await(TIMEOUT, () -> own.next(1).isPresent())) {
+            if (!ClusterObserver.await(timeout, () -> own.next(1).isPresent())) {
                 return Optional.of("the restored node does not come up");
             }
-            ClusterObserver.await(TIMEOUT, () -> own.next(1).orElse(0L) >= acknowledged);
+            ClusterObserver.await(timeout, () -> own.next(1).orElse(0L) >= acknowledged);
             OffsetRange all = new OffsetRange(0, own.next(1).orElse(0L));
             return shortfall(
                     RangeReading.of(name, own.log(1)::stream, all, context.observed()),

@@ -94,18 +94,23 @@ final class ClusterObserver {
     }
 
     private static boolean isReady(TortureNode node) {
-        URI probe = URI.create("http://%s:%s/health/ready".formatted(node.host(), ADMIN_PORT));
         try {
-            var connection = (HttpURLConnection) probe.toURL().openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout((int) ELECTION.toMillis());
-            connection.setReadTimeout((int) ELECTION.toMillis());
-            try {
-                return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            } finally {
-                connection.disconnect();
-            }
+            return probe(node, ELECTION) == HttpURLConnection.HTTP_OK;
         } catch (IOException _) {
             return false;
+        }
+    }
+
+    /// The status code of the readiness probe of `node`.
+    static int probe(TortureNode node, Duration timeout) throws IOException {
+        URI probe = URI.create("http://%s:%s/health/ready".formatted(node.host(), ADMIN_PORT));
+        var connection = (HttpURLConnection) probe.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout((int) timeout.toMillis());
+        connection.setReadTimeout((int) timeout.toMillis());
+        try {
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
         }
     }
 

@@ -62,6 +62,14 @@ final class DiskWatch {
                 data,
                 new SimpleFileVisitor<>() {
                     @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path directory, BasicFileAttributes attributes) {
+                        return (data.relativize(directory) + "/").matches(NOT_COUNTED)
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                         if (!data.relativize(file).toString().matches(NOT_COUNTED)) {
                             sizes.put(attributes.fileKey(), attributes.size());

@@ -90,7 +90,13 @@ final class EpisodeRunner {
         List<TortureNode> voters = new ArrayList<>(cluster.voters());
         Collections.shuffle(voters, random);
         return switch (fault.kind()) {
-            case KILL_ALL, CUT_OFF_ALL, POWER_CUT_ALL, BRIDGE, ROLLING_RESTART, REPLACE_ALL_DISKS ->
+            case KILL_ALL,
+                    CUT_OFF_ALL,
+                    POWER_CUT_ALL,
+                    BRIDGE,
+                    ROLLING_RESTART,
+                    REPLACE_ALL_DISKS,
+                    LOSE_DISK_AND_RESTART ->
                     voters;
             case KILL_MAJORITY -> voters.subList(0, voters.size() / 2 + 1);
             case JOIN_AND_LEAVE -> List.of(cluster.spare());

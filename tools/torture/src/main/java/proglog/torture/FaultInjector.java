@@ -66,6 +66,7 @@ final class FaultInjector {
             case REPLACE_DISK -> members.replaceDisk(node, fault);
             case CLOCK_JUMP -> jumpClock(node.shim(), random, fault);
             case REPLACE_ALL_DISKS -> members.replaceAllDisks(nodes, random, fault);
+            case LOSE_DISK_AND_RESTART -> members.loseDiskAndRestart(node, nodes.getLast(), fault);
             case CHANGE_RETENTION -> alone(fault, () -> logs.changeRetention(fault));
             case RECREATE_LOG -> alone(fault, logs::recreate);
             case EMPTY_NODE -> alone(fault, logs::emptyNode);

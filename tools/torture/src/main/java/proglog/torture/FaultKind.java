@@ -65,6 +65,8 @@ enum FaultKind {
     /// Each node in turn starts with an empty disk, as soon as the one before says that it is
     /// ready.
     REPLACE_ALL_DISKS(Reach.LOGS, Need.NOTHING),
+    /// A node starts with an empty disk, and another is restarted while the first one rejoins.
+    LOSE_DISK_AND_RESTART(Reach.LOGS, Need.NOTHING),
     /// The retention of a topic changes while producers write, also without idempotence or acks.
     CHANGE_RETENTION(Reach.LOGS, Need.NOTHING),
     /// A log is deleted while a client appends, and is created again.
@@ -140,6 +142,22 @@ enum FaultKind {
     /// Whether it hits one node, and changes neither members nor logs.
     boolean hitsOneNode() {
         return reach == Reach.LEADER || reach == Reach.FOLLOWER || reach == Reach.ANY;
+    }
+
+    /// Whether it only ends and starts processes, so that a running node has no fault.
+    boolean onlyRestarts() {
+        return switch (this) {
+            case KILL_LEADER,
+                    KILL_FOLLOWER,
+                    KILL_MAJORITY,
+                    KILL_ALL,
+                    ROLLING_RESTART,
+                    REPLACE_DISK,
+                    REPLACE_ALL_DISKS,
+                    LOSE_DISK_AND_RESTART ->
+                    true;
+            default -> false;
+        };
     }
 
     private boolean isDamage() {

@@ -6,13 +6,17 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -20,6 +24,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
@@ -33,6 +38,7 @@ final class KafkaSocket implements AutoCloseable {
     private static final int FETCH_BYTES = 4 << 20;
     private static final short FETCH_VERSION = 12; // the last that names topics
     private static final short PRODUCE_VERSION = 9;
+    private static final short LIST_OFFSETS_VERSION = 7;
 
     private final Socket plain;
     private final SSLSocket secure;
@@ -70,12 +76,37 @@ final class KafkaSocket implements AutoCloseable {
 
     /// A request for as much as possible of the first partition of `topic`.
     static FetchRequest fetch(String topic) {
-        var partition = new FetchRequestData.FetchPartition().setPartitionMaxBytes(FETCH_BYTES);
-        var asked =
-                new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(partition));
+        return fetch(topic, Map.of(0, 0L));
+    }
+
+    /// The same for each partition in `from`, from its offset there.
+    static FetchRequest fetch(String topic, Map<Integer, Long> from) {
+        var asked = new FetchRequestData.FetchTopic().setTopic(topic);
+        from.forEach((partition, offset) ->
+                asked.partitions()
+                        .add(
+                                new FetchRequestData.FetchPartition()
+                                        .setPartition(partition)
+                                        .setFetchOffset(offset)
+                                        .setPartitionMaxBytes(FETCH_BYTES)));
         return new FetchRequest(
                 new FetchRequestData().setMaxBytes(FETCH_BYTES).setTopics(List.of(asked)),
                 FETCH_VERSION);
+    }
+
+    /// A request for the end offsets of `partitions`.
+    static ListOffsetsRequest listEnds(String topic, Collection<Integer> partitions) {
+        var asked = new ListOffsetsRequestData.ListOffsetsTopic().setName(topic);
+        for (int partition : partitions) {
+            asked.partitions()
+                    .add(
+                            new ListOffsetsRequestData.ListOffsetsPartition()
+                                    .setPartitionIndex(partition)
+                                    .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP));
+        }
+        return ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
+                .setTargetTimes(List.of(asked))
+                .build(LIST_OFFSETS_VERSION);
     }
 
     /// A request to append the number 0 to the first partition of `topic`.
@@ -85,14 +116,18 @@ final class KafkaSocket implements AutoCloseable {
 
     /// The same for each of `partitions`, with the `timeout` for the node's response.
     static ProduceRequest produce(String topic, List<Integer> partitions, Duration timeout) {
-        var records =
-                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[Long.BYTES]));
+        return produce(
+                topic, partitions.stream().collect(Collectors.toMap(one -> one, _ -> 0L)), timeout);
+    }
+
+    /// The same with a number of its own for each partition.
+    static ProduceRequest produce(String topic, Map<Integer, Long> numbers, Duration timeout) {
         var appends =
-                partitions.stream()
-                        .map(index ->
+                numbers.entrySet().stream()
+                        .map(number ->
                                 new ProduceRequestData.PartitionProduceData()
-                                        .setIndex(index)
-                                        .setRecords(records))
+                                        .setIndex(number.getKey())
+                                        .setRecords(batchOf(number.getValue())))
                         .toList();
         var data =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs((int) timeout.toMillis());
@@ -102,6 +137,11 @@ final class KafkaSocket implements AutoCloseable {
                                 .setName(topic)
                                 .setPartitionData(appends));
         return new ProduceRequest(data, PRODUCE_VERSION);
+    }
+
+    private static MemoryRecords batchOf(long number) {
+        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+        return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value));
     }
 
     /// Sends the beginning of a request to produce `length` bytes, and `sent` more bytes of it.
@@ -120,8 +160,9 @@ final class KafkaSocket implements AutoCloseable {
     AbstractResponse call(AbstractRequest request) throws IOException {
         send(request);
         DataInputStream in = new DataInputStream(secure.getInputStream());
-        return AbstractResponse.parseResponse(
-                ByteBuffer.wrap(in.readNBytes(in.readInt())), header(request));
+        byte[] response = new byte[in.readInt()];
+        in.readFully(response);
+        return AbstractResponse.parseResponse(ByteBuffer.wrap(response), header(request));
     }
 
     private static RequestHeader header(AbstractRequest request) {

@@ -4,6 +4,7 @@ import io.grpc.ChannelCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,6 +32,8 @@ final class LogOperator {
     private static final Retention KEEP_ALL = Retention.newBuilder().setBytes(0).build();
     private static final Duration PATIENCE = Duration.ofMinutes(5); // more than any episode takes
     private static final Duration RETRY = Duration.ofMillis(500);
+    private static final int LIST_PAUSE_MILLIS = 50;
+    private static final int DESCRIBED = 16;
 
     private final TortureCluster cluster;
     private final ChannelCredentials credentials;
@@ -134,12 +137,29 @@ final class LogOperator {
         }
     }
 
-    /// Waits until the list of all logs meets `condition`. Describes the logs otherwise.
+    /// Waits until the list of all logs meets `condition`. Describes the logs otherwise, and first
+    /// those that are not whole.
     Optional<String> await(Duration timeout, Predicate<List<LogInfo>> condition)
             throws InterruptedException {
-        return ClusterObserver.await(timeout, () -> condition.test(list()))
-                ? Optional.empty()
-                : Optional.of(list().toString().replaceAll("\\s+", " "));
+        Deadline deadline = Deadline.after(timeout);
+        for (List<LogInfo> all = list(); !condition.test(all); all = list()) {
+            if (deadline.hasPassed()) {
+                return Optional.of(describe(all));
+            }
+            Thread.sleep(Math.max(LIST_PAUSE_MILLIS, all.size())); // a long list is a load, too
+        }
+        return Optional.empty();
+    }
+
+    private static String describe(List<LogInfo> all) {
+        long broken = all.stream().filter(log -> !isWhole(log)).count();
+        List<LogInfo> shown =
+                all.stream()
+                        .sorted(Comparator.comparing(LogOperator::isWhole))
+                        .limit(DESCRIBED)
+                        .toList();
+        return "%s of %s logs lack a leader or a replica in sync: %s"
+                .formatted(broken, all.size(), shown.toString().replaceAll("\\s+", " "));
     }
 
     /// Whether `log` has a leader and three replicas that vote.

@@ -41,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
             "  sudo ./proglog torture --faults 40",
             "  sudo ./proglog torture --minutes 30 --nodes 5 --seed 7",
             "  sudo ./proglog torture --faults 12 --logs 1 --partitions 100 --pause 100",
+            "  sudo ./proglog torture --faults 8 --logs 1 --idle-partitions 1000 --pause 100",
             "  sudo ./proglog torture --faults 4 --logs 1 --grow --pause 100",
             "  sudo ./proglog torture --faults 12 --logs 1 --transactions --pause 100",
             "  sudo ./proglog torture --minutes 5 --upgrade-from ../proglog-released",

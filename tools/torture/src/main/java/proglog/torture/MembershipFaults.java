@@ -97,6 +97,20 @@ final class MembershipFaults {
         }
     }
 
+    /// Gives `emptied` an empty disk, and restarts `other` once `emptied` has begun to rejoin.
+    void loseDiskAndRestart(TortureNode emptied, TortureNode other, Fault fault)
+            throws IOException, InterruptedException {
+        sickness.begins(emptied.name());
+        emptied.kill();
+        emptied.disk().wipe();
+        emptied.start();
+        observer.awaitAnswer(emptied, TortureRun.START);
+        Thread.sleep(fault.hold());
+        sickness.begins(other.name());
+        stop(other);
+        other.start();
+    }
+
     /// Stops `node` with SIGTERM.
     private void stop(TortureNode node) throws InterruptedException {
         if (node.isRunning() && !node.stop()) {

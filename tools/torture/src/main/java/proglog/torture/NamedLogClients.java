@@ -31,6 +31,7 @@ final class NamedLogClients {
     private final ClientContext context;
     private final ViolationLog violations;
     private final List<NamedLogWriter> writers = new ArrayList<>();
+    private Optional<IdlePartitions> idle = Optional.empty();
     private long startedAt;
     private boolean hasCompactedTopic;
     private int transactionalPartitions;
@@ -79,7 +80,8 @@ final class NamedLogClients {
         startedAt = context.history().now();
     }
 
-    /// Adds the [CompactedTopic] and the transactions, which need all nodes upgraded.
+    /// Adds the [CompactedTopic], the transactions and the [IdlePartitions], which need all nodes
+    /// upgraded.
     void startAfterUpgrade(ClientThreads clients) throws IOException, InterruptedException {
         if (!writers.isEmpty()) {
             new CompactedTopic(cluster, operator, context, violations)
@@ -88,6 +90,25 @@ final class NamedLogClients {
         }
         if (settings.hasTransactions()) {
             startTransactions(clients);
+        }
+        if (settings.strain().idlePartitions() > 0) {
+            idle = Optional.of(new IdlePartitions(settings, cluster, context, violations));
+            idle.get().start(clients, operator);
+            awaitWhole().ifPresent(logs -> violations.add("a new topic gets its replicas", logs));
+        }
+    }
+
+    /// Waits until the [IdlePartitions] that a recovery has woken are idle again, if there are any.
+    void rest() throws InterruptedException {
+        if (idle.isPresent()) {
+            Thread.sleep(IdlePartitions.REST);
+        }
+    }
+
+    /// Checks the [IdlePartitions], if there are any, after the clients have ended.
+    void checkIdlePartitions() throws InterruptedException {
+        if (idle.isPresent()) {
+            idle.get().check();
         }
     }
 
@@ -145,6 +166,7 @@ final class NamedLogClients {
                 + KafkaClients.PARTITIONS
                 + 1
                 + transactionalPartitions
+                + idle.map(IdlePartitions::count).orElse(0)
                 + (hasCompactedTopic ? 1 : 0);
     }
 
@@ -201,7 +223,7 @@ final class NamedLogClients {
         return writers.isEmpty()
                 ? Optional.empty()
                 : operator.await(
-                        settings.recoveryTimeout(),
+                        settings.partitionBudget().extend(settings.recoveryTimeout()),
                         all ->
                                 all.size() == count()
                                         && all.stream().allMatch(LogOperator::isWhole));

@@ -18,7 +18,6 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
     private static final int GOSSIP_PORT = 8401;
     private static final List<String> JVM_FLAGS =
             List.of(
-                    "-Xmx256m",
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+UseSerialGC",
                     "-XX:+UseCompactObjectHeaders",
@@ -72,9 +71,10 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
                 .start();
     }
 
-    private static List<String> java(NodeProgram program, List<String> words) {
+    private List<String> java(NodeProgram program, List<String> words) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Xmx%sm".formatted(settings.partitionBudget().heapMebibytes()));
         command.addAll(JVM_FLAGS);
         command.add("-cp");
         command.add(
@@ -95,12 +95,14 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
         }
         command.addAll(common(node));
         command.addAll(membership(node, mode));
+        boolean hasLogs =
+                settings.logs() > 0 && (program.equals(settings.program()) || program.hasKafka());
         if (mode == Mode.JOIN_TEMPORARILY && settings.logs() > 0) {
             command.add("--max-log-copies=0"); // it leaves without a move
+        } else if (hasLogs) {
+            command.add("--max-log-copies=" + settings.partitionBudget().replicaLimit());
         }
-        if (settings.logs() > 0
-                && mode != Mode.RESTORED
-                && (program.equals(settings.program()) || program.hasKafka())) {
+        if (hasLogs && mode != Mode.RESTORED) {
             command.add("--admin-open=true"); // for the readiness probe
             command.add("--kafka-port=" + KafkaClients.PORT);
         }

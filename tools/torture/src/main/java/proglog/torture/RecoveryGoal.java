@@ -13,8 +13,8 @@ record RecoveryGoal(int partitions, Optional<Duration> appends, Optional<Duratio
     /// One partition for each of three nodes to lead, and no limits.
     static final RecoveryGoal DEFAULT = new RecoveryGoal(3, Optional.empty(), Optional.empty());
 
-    // The default of max-log-copies, less room for the other logs of a run.
-    private static final int MAX_PARTITIONS = 240;
+    /// The most that a topic can have.
+    static final int MAX_PARTITIONS = 10_000;
 
     RecoveryGoal {
         if (partitions < 1 || partitions > MAX_PARTITIONS) {
@@ -26,7 +26,7 @@ record RecoveryGoal(int partitions, Optional<Duration> appends, Optional<Duratio
         requirePositive("--ready-within", ready);
     }
 
-    private static void requirePositive(String option, Optional<Duration> limit) {
+    static void requirePositive(String option, Optional<Duration> limit) {
         if (limit.isPresent() && !limit.get().isPositive()) {
             throw new IllegalArgumentException(
                     "%s is %s, must be 1 or more".formatted(option, limit.get().toSeconds()));

@@ -27,6 +27,7 @@ final class RecoveryWatch {
     private static final Duration RETRY = Duration.ofMillis(200);
 
     private final RecoveryGoal goal;
+    private final PartitionBudget budget;
     private final TortureCluster cluster;
     private final ClusterObserver observer;
     private final History history;
@@ -38,12 +39,13 @@ final class RecoveryWatch {
     private record Acknowledged(long offset, long nanos) {}
 
     RecoveryWatch(
-            RecoveryGoal goal,
+            TortureSettings settings,
             TortureCluster cluster,
             ClusterObserver observer,
             History history,
             ViolationLog violations) {
-        this.goal = goal;
+        this.goal = settings.goal();
+        this.budget = settings.partitionBudget();
         this.cluster = cluster;
         this.observer = observer;
         this.history = history;
@@ -65,7 +67,7 @@ final class RecoveryWatch {
             return true;
         }
         long healed = history.now();
-        Duration patience = observer.withCopying(PATIENCE);
+        Duration patience = observer.withCopying(budget.extend(PATIENCE));
         Map<Integer, Acknowledged> appended = new ConcurrentHashMap<>();
         List<Thread> producers = new ArrayList<>();
         try {
@@ -73,7 +75,13 @@ final class RecoveryWatch {
                 producers.add(Thread.ofVirtual().name(TOPIC).start(() -> produce(node, appended)));
             }
             if (!observer.awaitAllReady(patience)) {
-                return fails(RecoveryTimes.READY, "not after " + after);
+                return fails(
+                        RecoveryTimes.READY,
+                        "not within %s s after %s; %s"
+                                .formatted(
+                                        patience.toSeconds(),
+                                        after,
+                                        appendsSince(healed, appended)));
             }
             long ready = history.now();
             if (!observer.awaitSupervised(patience, () -> lacking(appended).isEmpty())) {
@@ -81,8 +89,7 @@ final class RecoveryWatch {
                         RecoveryTimes.APPENDS,
                         "not %s after %s".formatted(lacking(appended), after));
             }
-            long last = appended.values().stream().mapToLong(Acknowledged::nanos).max().orElse(0);
-            note(new RecoveryTimes(after, millis(last - healed), millis(ready - healed)));
+            note(new RecoveryTimes(after, millis(last(appended) - healed), millis(ready - healed)));
             requireGrowth(appended);
             return true;
         } finally {
@@ -91,6 +98,18 @@ final class RecoveryWatch {
                 producer.join();
             }
         }
+    }
+
+    private String appendsSince(long healed, Map<Integer, Acknowledged> appended) {
+        int lacking = lacking(appended).size();
+        return lacking > 0
+                ? "%s of %s partitions have taken no append".formatted(lacking, goal.partitions())
+                : "every partition took an append within %s ms"
+                        .formatted(millis(last(appended) - healed));
+    }
+
+    private static long last(Map<Integer, Acknowledged> appended) {
+        return appended.values().stream().mapToLong(Acknowledged::nanos).max().orElse(0);
     }
 
     private static long millis(long nanos) {

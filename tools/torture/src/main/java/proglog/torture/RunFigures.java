@@ -10,7 +10,11 @@ final class RunFigures {
 
     /// Adds one to the figure `name`.
     void count(String name) {
-        figures.merge(name, 1L, Long::sum);
+        add(name, 1);
+    }
+
+    void add(String name, long amount) {
+        figures.merge(name, amount, Long::sum);
     }
 
     /// Sets the figure `name` to `value`, unless it is higher.

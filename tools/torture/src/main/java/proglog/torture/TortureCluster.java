@@ -18,7 +18,6 @@ import proglog.security.CertsCommand;
 final class TortureCluster implements AutoCloseable {
 
     private static final int PORT = 8400;
-    private static final int DISK_MEBIBYTES = 1024;
 
     private final Path certificates;
     private final Optional<VirtualNetwork> network;
@@ -73,7 +72,9 @@ final class TortureCluster implements AutoCloseable {
                     library.isPresent()
                             ? Optional.of(Shim.open(library.get(), own.resolve("control")))
                             : Optional.empty();
-            nodes.add(TortureNode.of(place(number, own), disk(own, capabilities), shim, starter));
+            nodes.add(
+                    TortureNode.of(
+                            place(number, own), disk(own, settings, capabilities), shim, starter));
         }
         Path own = Files.createDirectories(directory.resolve("restored"));
         nodes.add(
@@ -114,9 +115,10 @@ final class TortureCluster implements AutoCloseable {
                 number, host(number), PORT, commandPrefix, own.resolve("said.log"));
     }
 
-    private static NodeDisk disk(Path own, Capabilities capabilities) throws IOException {
+    private static NodeDisk disk(Path own, TortureSettings settings, Capabilities capabilities)
+            throws IOException {
         return capabilities.can(FaultKind.Need.DISK)
-                ? MountedDisk.open(own, DISK_MEBIBYTES)
+                ? MountedDisk.open(own, settings.partitionBudget().diskMebibytes())
                 : new NodeDisk.Folder(Files.createDirectories(own.resolve("data")));
     }
 

@@ -18,6 +18,7 @@ final class TortureOptions {
 
     private static final Duration RECOVERY = Duration.ofSeconds(60);
     private static final int RETAIN_MEBIBYTES = 8;
+    private static final long PROBE_SECONDS = 5;
 
     @Option(
             names = "--minutes",
@@ -144,6 +145,32 @@ final class TortureOptions {
                     "Fail unless every node is ready within this time after the faults are healed.")
     private Optional<Long> readySeconds = Optional.empty();
 
+    @Option(
+            names = "--idle-partitions",
+            paramLabel = "<n>",
+            description =
+                    "Also create a topic with this number of partitions, of which a changing few"
+                            + " are in use, and check that the nodes repair the others without a"
+                            + " client. Needs --logs. Default: 0.")
+    private int idlePartitions;
+
+    @Option(
+            names = "--busy-cores",
+            paramLabel = "<n>",
+            description =
+                    "Run this number of busy processes for each core, during the faults and the"
+                            + " recoveries. Default: 0.")
+    private int busyPerCore;
+
+    @Option(
+            names = "--probe-within",
+            paramLabel = "<s>",
+            description =
+                    "Fail unless each readiness probe of a running node gets a response within this"
+                            + " time. Needs --logs. Default: 5 with --idle-partitions or"
+                            + " --busy-cores, else no limit.")
+    private Optional<Long> probeSeconds = Optional.empty();
+
     /// The settings; an invalid option is an `IllegalArgumentException`.
     TortureSettings settings() throws IOException {
         Timing timing = faults == null ? Timing.thorough() : Timing.quick();
@@ -166,7 +193,15 @@ final class TortureOptions {
                 logs,
                 goal(),
                 grows,
-                hasTransactions);
+                hasTransactions,
+                strain());
+    }
+
+    private Strain strain() {
+        boolean isStrained = logs > 0 && (idlePartitions > 0 || busyPerCore > 0);
+        Optional<Long> seconds =
+                probeSeconds.or(() -> isStrained ? Optional.of(PROBE_SECONDS) : Optional.empty());
+        return new Strain(idlePartitions, busyPerCore, seconds.map(Duration::ofSeconds));
     }
 
     private RecoveryGoal goal() {

@@ -34,6 +34,7 @@ final class TortureRun {
     private final NamedLogClients named;
     private final FaultInjector injector;
     private final Growth growth;
+    private final ProbeWatch probes;
     private final List<FinishedFault> finishedFaults = new ArrayList<>();
 
     private TortureRun(
@@ -55,13 +56,13 @@ final class TortureRun {
         this.credentials = credentials;
         LogOperator operator = new LogOperator(cluster, credentials, library, context.history());
         this.recovery =
-                new RecoveryWatch(
-                        settings.goal(), cluster, observer, context.history(), violations);
+                new RecoveryWatch(settings, cluster, observer, context.history(), violations);
         this.named =
                 new NamedLogClients(settings, cluster, operator, recovery, context, violations);
         this.injector =
                 new FaultInjector(cluster, observer, recovery, operator, context, violations);
         this.growth = new Growth(cluster, observer, recovery, operator, context, violations);
+        this.probes = new ProbeWatch(context, violations);
     }
 
     /// Executes the run; its files are in `directory`.
@@ -104,12 +105,13 @@ final class TortureRun {
         try (ClientThreads clients =
                 ClientThreads.start(context, library, settings.seed(), settings.timing())) {
             observer.awaitAllCaughtUp(START);
-            if (hasRecovered("the start")) {
-                torture(clients);
-            }
+            boolean isWell = hasRecovered("the start") && torture(clients);
             checkAdvances();
             progress.show("reading every log");
             clients.finish();
+            if (isWell) {
+                named.checkIdlePartitions();
+            }
             for (Throwable failure : clients.failures()) {
                 violations.add("clients get only documented errors", String.valueOf(failure));
             }
@@ -119,7 +121,8 @@ final class TortureRun {
         }
     }
 
-    private void torture(ClientThreads clients) throws IOException, InterruptedException {
+    /// Returns whether the cluster has recovered from the last fault.
+    private boolean torture(ClientThreads clients) throws IOException, InterruptedException {
         var disks = new DiskWatch(cluster.voters(), settings.budget(), context, violations);
         var backups = new BackupClient(cluster, credentials, settings, context, violations);
         clients.add("disks", disks::run);
@@ -141,16 +144,35 @@ final class TortureRun {
         } else {
             named.startAfterUpgrade(clients);
         }
-        if (goesOn && settings.grows()) {
-            progress.show("growing to %s nodes".formatted(Growth.NODES));
-            goesOn = growth.run(clients, () -> run(schedule.next()), this::hasRecovered);
-        }
-        while (goesOn && !isOver()) {
-            int left = settings.faults().orElse(Integer.MAX_VALUE) - finishedFaults.size();
-            goesOn = run(schedule.next().limit(left));
-        }
-        if (goesOn && settings.isJRaft() && !ClusterObserver.await(START, backups::hasRestored)) {
+        goesOn = goesOn && injectFaults(clients);
+        Duration patience = settings.partitionBudget().extend(START);
+        if (goesOn
+                && settings.isJRaft()
+                && !ClusterObserver.await(patience, backups::hasRestored)) {
             violations.add("a healthy cluster can be backed up", "no backup in the whole run");
+        }
+        return goesOn;
+    }
+
+    private boolean injectFaults(ClientThreads clients) throws IOException, InterruptedException {
+        settings.strain().probeLimit().ifPresent(limit -> watchProbes(clients, limit));
+        try (var _ = BusyCores.start(settings.strain().busyPerCore())) {
+            boolean goesOn = true;
+            if (settings.grows()) {
+                progress.show("growing to %s nodes".formatted(Growth.NODES));
+                goesOn = growth.run(clients, () -> run(schedule.next()), this::hasRecovered);
+            }
+            while (goesOn && !isOver()) {
+                int left = settings.faults().orElse(Integer.MAX_VALUE) - finishedFaults.size();
+                goesOn = run(schedule.next().limit(left));
+            }
+            return goesOn;
+        }
+    }
+
+    private void watchProbes(ClientThreads clients, Duration limit) {
+        for (TortureNode node : cluster.voters()) {
+            clients.add("probe of " + node, () -> probes.run(node, limit));
         }
     }
 
@@ -177,16 +199,37 @@ final class TortureRun {
     }
 
     private boolean run(Episode episode) throws IOException, InterruptedException {
+        named.rest();
         observer.awaitAppends(episode.before(), BETWEEN);
         progress.show("fault " + episode);
         long start = context.history().now();
-        new EpisodeRunner(cluster, observer, context, injector).run(episode);
+        EpisodeRunner runner = new EpisodeRunner(cluster, observer, context, injector);
+        probes.during(episode, () -> runner.run(episode));
         long reverted = context.history().now();
-        boolean goesOn = recovery.measure("fault " + episode) && hasRecovered("fault " + episode);
+        boolean goesOn = measureRecovery("fault " + episode);
         for (Fault fault : episode.faults()) {
             finishedFaults.add(new FinishedFault(fault, start, reverted, context.history().now()));
         }
         return goesOn;
+    }
+
+    private boolean measureRecovery(String after) throws IOException, InterruptedException {
+        long healed = context.history().now();
+        var mark =
+                ServerLogMark.atEndOf(cluster.voters().stream().map(TortureNode::logFile).toList());
+        boolean isWell = recovery.measure(after) && hasRecovered(after);
+        if (settings.logs() > 0) {
+            mark.symptomsSince()
+                    .forEach((symptom, lines) ->
+                            context.figures()
+                                    .add("server logs during recoveries: " + symptom, lines));
+            if (isWell) {
+                long millis = Duration.ofNanos(context.history().now() - healed).toMillis();
+                context.figures()
+                        .raise("longest recovery until every partition is in sync, ms", millis);
+            }
+        }
+        return isWell;
     }
 
     /// Whether appends are acknowledged, and every node runs, has all records, and votes.

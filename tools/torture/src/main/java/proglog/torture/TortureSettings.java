@@ -24,6 +24,7 @@ import java.util.Set;
 /// @param goal for the recovery of a run with named logs
 /// @param grows whether the run begins with the scenario of [Growth]
 /// @param hasTransactions whether transactional clients run
+/// @param strain idle partitions and busy cores
 record TortureSettings(
         long seed,
         Set<FaultKind> kinds,
@@ -40,7 +41,8 @@ record TortureSettings(
         int logs,
         RecoveryGoal goal,
         boolean grows,
-        boolean hasTransactions) {
+        boolean hasTransactions,
+        Strain strain) {
 
     /// Rejects invalid settings.
     TortureSettings {
@@ -66,6 +68,10 @@ record TortureSettings(
         if (hasTransactions && logs == 0) {
             throw new IllegalArgumentException("--transactions needs --logs 1 or more");
         }
+        if (logs == 0 && (strain.idlePartitions() > 0 || strain.probeLimit().isPresent())) {
+            throw new IllegalArgumentException(
+                    "--idle-partitions and --probe-within need --logs 1 or more");
+        }
         if (!time.isPositive()) {
             throw new IllegalArgumentException(
                     "--minutes is %s, must be 1 or more".formatted(time.toMinutes()));
@@ -75,6 +81,10 @@ record TortureSettings(
     /// Whether the engine is the one that has backups, and copes with all kinds of faults.
     boolean isJRaft() {
         return engine.equals("jraft");
+    }
+
+    PartitionBudget partitionBudget() {
+        return new PartitionBudget(logs + goal.partitions() + strain.idlePartitions());
     }
 
     /// The number of regular nodes when the cluster is largest.
@@ -113,6 +123,7 @@ record TortureSettings(
                 logs,
                 goal,
                 grows,
-                hasTransactions);
+                hasTransactions,
+                strain);
     }
 }

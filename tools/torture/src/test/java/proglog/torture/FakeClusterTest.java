@@ -35,7 +35,8 @@ final class FakeClusterTest {
                         0,
                         RecoveryGoal.DEFAULT,
                         false,
-                        false);
+                        false,
+                        Strain.NONE);
         StatusLine silent = new StatusLine(new PrintWriter(new StringWriter()), false);
         Capabilities bare =
                 new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of("only processes"));

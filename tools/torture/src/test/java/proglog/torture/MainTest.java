@@ -27,7 +27,11 @@ final class MainTest {
                     --logs 1 --kinds empty-node | has empty-node, which needs --nodes 5
                     --partitions 100            | need --logs 1 or more
                     --transactions              | --transactions needs --logs 1 or more
-                    --logs 1 --partitions 0     | --partitions is 0, must be from 1 to 240
+                    --logs 1 --partitions 0     | --partitions is 0, must be from 1 to 10000
+                    --idle-partitions 1000      | --idle-partitions and --probe-within need --logs 1
+                    --idle-partitions -1        | --idle-partitions is -1, must be from 0 to 10000
+                    --busy-cores 17             | --busy-cores is 17, must be from 0 to 16
+                    --logs 1 --probe-within 0   | --probe-within is 0, must be 1 or more
                     --logs 1 --ready-within 0   | --ready-within is 0, must be 1 or more
                     --checkout none   | none is no checkout that is built
                     --fautls 3        | Unknown options: '--fautls', '3'
