@@ -2,13 +2,18 @@ package proglog.kafka;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -17,16 +22,15 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.OffsetRange;
-import proglog.consensus.Consensus;
 import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.security.Action;
 
-/// Serves Fetch requests with long polling. There are no fetch sessions, so each request names all
-/// its partitions. Thread-safe.
+/// Serves Fetch requests with long polling. A request visits only the partitions that are due in
+/// its [FetchSession]. Thread-safe.
 ///
 /// @param budget the memory for records that have been read but not yet sent
-record FetchApi(Topics topics, MemoryPool budget) {
+record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
 
     private static final int COPIES = 2; // one as read, and one as sent
     private static final short ZSTD_VERSION = 10;
@@ -36,7 +40,7 @@ record FetchApi(Topics topics, MemoryPool budget) {
     /// One partition of a request. Not thread-safe.
     private final class PartitionFetch {
 
-        private final String topic;
+        private final SessionPartition entry;
         private final FetchPartition asked;
         private final boolean readsZstd;
         private final boolean readsCommitted;
@@ -47,16 +51,12 @@ record FetchApi(Topics topics, MemoryPool budget) {
         private long waiting;
 
         PartitionFetch(
-                String topic,
-                FetchPartition asked,
-                short version,
-                boolean readsCommitted,
-                FetchMemory memory) {
+                SessionPartition entry, short version, boolean readsCommitted, FetchMemory memory) {
             this.readsCommitted = readsCommitted;
             this.memory = memory;
             this.readsZstd = version >= ZSTD_VERSION;
-            this.topic = topic;
-            this.asked = asked;
+            this.entry = entry;
+            this.asked = entry.asked();
             this.counted = asked.fetchOffset();
             this.result =
                     new PartitionData()
@@ -74,12 +74,10 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
 
         void open(Connection connection) {
-            connection.caller().requireOnTopic(topic, Action.CONSUME);
-            partition =
-                    Optional.of(
-                            OffsetsApi.requireEpoch(
-                                    KafkaErrors.led(topics, topic, asked.partition()),
-                                    asked.currentLeaderEpoch()));
+            connection.caller().requireOnTopic(entry.topic(), Action.CONSUME);
+            Partition led = KafkaErrors.led(topics, entry.topic(), asked.partition());
+            partition = Optional.of(OffsetsApi.requireEpoch(led, asked.currentLeaderEpoch()));
+            entry.watch(led);
         }
 
         // OFFSET_OUT_OF_RANGE makes a consumer reset its position, and a deposed leader may have a
@@ -141,47 +139,71 @@ record FetchApi(Topics topics, MemoryPool budget) {
     }
 
     void respond(Request request, FetchRequestData asked, Connection connection) {
-        try (FetchMemory memory = new FetchMemory(BlockPool.SHARED)) {
-            respond(request, asked, connection, memory);
-        }
-    }
-
-    private void respond(
-            Request request, FetchRequestData asked, Connection connection, FetchMemory memory) {
-        FetchResponseData response = new FetchResponseData();
-        if (asked.sessionEpoch() > 0) { // it continues a session
-            response.setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
+        FetchSession session;
+        try {
+            session = sessions.of(asked, connection);
+        } catch (ApiException unknown) {
+            var response =
+                    new FetchResponseData().setErrorCode(Errors.forException(unknown).code());
             connection.respond(
                     request, response, request.version(), connection.client().share(budget));
             return;
         }
-        List<PartitionFetch> fetches = new ArrayList<>();
-        for (FetchTopic topic : asked.topics()) {
-            FetchableTopicResponse ofTopic = new FetchableTopicResponse().setTopic(topic.topic());
-            response.responses().add(ofTopic);
-            for (FetchPartition partition : topic.partitions()) {
-                PartitionFetch fetch =
-                        new PartitionFetch(
-                                topic.topic(),
-                                partition,
-                                request.version(),
-                                asked.isolationLevel() == IsolationLevel.READ_COMMITTED.id(),
-                                memory);
-                fetch.attempt(() -> fetch.open(connection));
-                ofTopic.partitions().add(fetch.result);
-                fetches.add(fetch);
+        try (FetchMemory memory = new FetchMemory(BlockPool.SHARED)) {
+            respond(request, asked, session, connection, memory);
+        } finally {
+            if (!session.isKept()) {
+                session.close();
             }
         }
-        awaitRecords(fetches, asked, connection);
+    }
+
+    private void respond(
+            Request request,
+            FetchRequestData asked,
+            FetchSession session,
+            Connection connection,
+            FetchMemory memory) {
+        boolean readsCommitted = asked.isolationLevel() == IsolationLevel.READ_COMMITTED.id();
+        List<PartitionFetch> fetches =
+                awaitRecords(
+                        session,
+                        asked,
+                        connection,
+                        entry -> {
+                            var fetch =
+                                    new PartitionFetch(
+                                            entry, request.version(), readsCommitted, memory);
+                            fetch.attempt(() -> fetch.open(connection));
+                            return fetch;
+                        });
         long wanted = wanted(fetches.stream().filter(fetch -> fetch.waiting > 0).toList());
         // When memory runs short, responses shrink until they fit into their socket buffers.
         long fair = Math.clamp(budget.free() / PARTS_OF_FREE, MIN_ROOM, Limits.FETCH_BYTES);
         int room = (int) Math.min(Math.clamp(asked.maxBytes(), 0, fair), wanted);
-        connection.respond(
-                request,
-                response,
-                request.version(),
-                readWithinShare(fetches, room, connection, memory));
+        MemoryPool.Share share = readWithinShare(fetches, room, connection, memory);
+        connection.respond(request, response(fetches, session), request.version(), share);
+    }
+
+    // A new session has told the consumer nothing, so its response has all partitions.
+    private static FetchResponseData response(List<PartitionFetch> fetches, FetchSession session) {
+        FetchResponseData response = new FetchResponseData().setSessionId(session.id());
+        List<FetchableTopicResponse> byTopic = response.responses();
+        for (PartitionFetch fetch : fetches) {
+            if (fetch.entry.tell(fetch.result)) {
+                if (byTopic.isEmpty() || !byTopic.getLast().topic().equals(fetch.entry.topic())) {
+                    byTopic.add(new FetchableTopicResponse().setTopic(fetch.entry.topic()));
+                }
+                byTopic.getLast().partitions().add(fetch.result);
+            }
+            if (fetch.result.records().sizeInBytes() > 0) {
+                session.moveToEnd(fetch.entry);
+            }
+            if (fetch.waiting > 0 || fetch.partition.isEmpty()) {
+                fetch.entry.makeDue();
+            }
+        }
+        return response;
     }
 
     private static long wanted(List<PartitionFetch> fetches) {
@@ -213,31 +235,37 @@ record FetchApi(Topics topics, MemoryPool budget) {
         }
     }
 
-    private static void awaitRecords(
-            List<PartitionFetch> fetches, FetchRequestData asked, Connection connection) {
+    // Returns the partitions that were due meanwhile, in their turn.
+    private static List<PartitionFetch> awaitRecords(
+            FetchSession session,
+            FetchRequestData asked,
+            Connection connection,
+            Function<SessionPartition, PartitionFetch> open) {
         int enough = Math.clamp(asked.minBytes(), 1, Limits.FETCH_BYTES);
         Duration wait =
                 Duration.ofMillis(
-                        asked.minBytes() > 0 && !fetches.isEmpty() ? asked.maxWaitMs() : 0);
-        Runnable wake = connection::wake;
-        List<Consensus.Registration> watching =
-                fetches.stream()
-                        .flatMap(fetch -> fetch.partition.stream())
-                        .map(partition -> partition.watch(wake))
-                        .toList();
-        try {
-            connection.await(
-                    () -> {
-                        fetches.forEach(
-                                fetch -> fetch.ifOpen(partition -> fetch.count(partition, enough)));
-                        return fetches.stream().anyMatch(fetch -> fetch.partition.isEmpty())
-                                || fetches.stream().mapToLong(fetch -> fetch.waiting).sum()
-                                        >= enough;
-                    },
-                    Deadline.after(wait).atMost(Limits.IDLE));
-        } finally {
-            watching.forEach(Consensus.Registration::close);
+                        asked.minBytes() > 0 && !session.isEmpty() ? asked.maxWaitMs() : 0);
+        Map<SessionPartition, PartitionFetch> visited = new LinkedHashMap<>();
+        connection.await(
+                () -> {
+                    for (SessionPartition entry : session.takeDue()) {
+                        PartitionFetch fetch = visited.computeIfAbsent(entry, open);
+                        fetch.ifOpen(partition -> fetch.count(partition, enough));
+                    }
+                    return hasEnough(visited.values(), enough);
+                },
+                Deadline.after(wait).atMost(Limits.IDLE));
+        List<PartitionFetch> fetches = new ArrayList<>(visited.values());
+        fetches.sort(Comparator.comparingLong(fetch -> fetch.entry.turn()));
+        return fetches;
+    }
+
+    private static boolean hasEnough(Collection<PartitionFetch> fetches, int enough) {
+        long waiting = 0;
+        for (PartitionFetch fetch : fetches) {
+            waiting += fetch.partition.isEmpty() ? enough : fetch.waiting; // an error ends the wait
         }
+        return waiting >= enough;
     }
 
     // The first batch is sent even if it is too large, or its consumer would never get past it.

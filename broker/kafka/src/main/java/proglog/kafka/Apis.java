@@ -108,7 +108,7 @@ final class Apis implements RequestHandler {
         this.served = served;
         metadata = new MetadataApi(all, autoCreated, clusterId);
         produce = new ProduceApi(all, received, responses);
-        fetch = new FetchApi(all, responses);
+        fetch = new FetchApi(all, responses, new FetchSessions(Limits.SESSION_PARTITIONS));
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         epochGroups = new EpochGroupsApi(all, coordinator);

@@ -32,7 +32,7 @@
 ///
 /// ## What it leaves out
 ///
-/// The port has no transactions, share groups, quotas or fetch sessions.
+/// The port has no share groups or quotas.
 @NullMarked
 package proglog.kafka;
 

@@ -52,6 +52,10 @@ final class Limits {
 
     static final int FETCH_BYTES = 4 << 20;
 
+    /// Of all fetch sessions together.
+    static final int SESSION_PARTITIONS =
+            Math.clamp(Runtime.getRuntime().maxMemory() >> 14, 1, 1 << 20);
+
     /// A request or a response up to this size needs no budget: a heartbeat must not wait.
     static final int FREE_BYTES = 4096;
 

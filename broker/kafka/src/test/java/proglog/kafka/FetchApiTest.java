@@ -45,6 +45,7 @@ final class FetchApiTest {
     @AutoClose private static LoneBroker broker;
 
     private final MemoryPool memory = new MemoryPool(PLENTY);
+    private final FetchSessions sessions = new FetchSessions(2);
     private final CompletableFuture<Thread> handler = new CompletableFuture<>();
 
     @AutoClose
@@ -68,7 +69,7 @@ final class FetchApiTest {
     private void handle(Request request, Connection connection) {
         handler.complete(Thread.currentThread());
         var asked = (FetchRequestData) request.body().orElseThrow().data();
-        new FetchApi(broker.topics(), memory).respond(request, asked, connection);
+        new FetchApi(broker.topics(), memory, sessions).respond(request, asked, connection);
     }
 
     private static void append(Partition partition, Compression codec) {
@@ -217,11 +218,88 @@ final class FetchApiTest {
                 .containsExactly(CompressionType.NONE, CompressionType.ZSTD);
     }
 
-    @Test
-    void knowsNoFetchSession() {
-        client.send(request(from("orders", 1)).setSessionEpoch(1), VERSION);
+    private FetchResponseData inSession(int id, int epoch, FetchRequestData request) {
+        client.send(request.setSessionId(id).setSessionEpoch(epoch).setMinBytes(0), VERSION);
+        return (FetchResponseData) client.receive();
+    }
 
-        assertThat(((FetchResponseData) client.receive()).errorCode())
+    private static List<String> topics(FetchResponseData response) {
+        return response.responses().stream()
+                .map(FetchResponseData.FetchableTopicResponse::topic)
+                .toList();
+    }
+
+    private static FetchRequestData forgetting(String topic) {
+        var forgotten =
+                new FetchRequestData.ForgottenTopic().setTopic(topic).setPartitions(List.of(0));
+        return request().setForgottenTopicsData(List.of(forgotten));
+    }
+
+    @Test
+    void aSessionReturnsOnlyThePartitionsWithNews() {
+        Partition waking = broker.create("waking", Map.of());
+        FetchResponseData full = inSession(0, 0, request(from("orders", 4), from("waking", 0)));
+        int id = full.sessionId();
+        assertThat(topics(full)).containsExactly("orders", "waking");
+        assertThat(topics(inSession(id, 1, request()))).isEmpty();
+
+        beginToWait(request().setSessionId(id).setSessionEpoch(2));
+        append(waking, Compression.NONE);
+
+        assertThat(results(client)).map(FetchApiTest::offsets).containsExactly(List.of(0L));
+        assertThat(topics(inSession(id, 3, request()))).containsExactly("waking"); // still unread
+        assertThat(topics(inSession(id, 4, request(from("waking", 1))))).isEmpty();
+    }
+
+    @Test
+    void thePartitionsOfASessionTakeTurnsInAFullResponse() {
+        append(broker.create("second", Map.of()), Compression.NONE);
+        int id =
+                inSession(0, 0, request(from("orders", 1), from("second", 0)).setMaxBytes(10))
+                        .sessionId();
+
+        assertThat(topics(inSession(id, 1, request(from("orders", 2)).setMaxBytes(10))))
+                .containsExactly("second");
+        assertThat(topics(inSession(id, 2, request().setMaxBytes(10)))).containsExactly("orders");
+    }
+
+    @Test
+    void aSessionRepeatsAnErrorUntilItsPartitionIsForgotten() {
+        int id = inSession(0, 0, request(from("orders", 4), from("missing", 0))).sessionId();
+
+        assertThat(topics(inSession(id, 1, request()))).containsExactly("missing");
+        assertThat(topics(inSession(id, 2, forgetting("missing")))).isEmpty();
+        assertThat(inSession(id, 3, forgetting("orders")).sessionId()).isZero();
+    }
+
+    @Test
+    void rejectsARequestThatDoesNotContinueTheSession() {
+        int id = inSession(0, 0, request(from("orders", 4))).sessionId();
+        short notFound = Errors.FETCH_SESSION_ID_NOT_FOUND.code();
+
+        assertThat(inSession(id, 2, request()).errorCode())
+                .isEqualTo(Errors.INVALID_FETCH_SESSION_EPOCH.code());
+        assertThat(inSession(id - 1, 1, request()).errorCode()).isEqualTo(notFound);
+        assertThat(inSession(id, -1, request()).sessionId()).isZero();
+        assertThat(inSession(id, 1, request()).errorCode()).isEqualTo(notFound);
+    }
+
+    @Test
+    void sessionsShareTheirRoomAndReturnItWithTheirConnection() {
+        FetchRequestData two = request(from("orders", 4), from("missing", 0)).setSessionEpoch(0);
+        try (var other = new EmbeddedClient(Action.CONSUME, this::handle)) {
+            other.send(two, VERSION);
+            assertThat(((FetchResponseData) other.receive()).sessionId()).isPositive();
+
+            FetchResponseData declined = inSession(0, 0, two);
+            assertThat(declined.sessionId()).isZero();
+            assertThat(topics(declined)).containsExactly("orders", "missing");
+            var _ = other.settled().close();
+        }
+        int id = inSession(0, 0, two).sessionId();
+
+        assertThat(id).isPositive();
+        assertThat(inSession(id, 1, request(from("third", 0))).errorCode())
                 .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
     }
 }

@@ -1,0 +1,165 @@
+package proglog.kafka;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
+import org.apache.kafka.common.requests.FetchMetadata;
+import proglog.Deadline;
+import proglog.named.Topics;
+
+/// The partitions that a consumer fetches, and which of them are *due*: they may have news for it.
+/// A fetch visits only those, so an idle partition costs it nothing.
+///
+/// A session with an id lasts for many requests, as in KIP-227. One without an id lasts for a
+/// single request. Only the connection's thread uses a session, but any thread may close it.
+final class FetchSession implements AutoCloseable {
+
+    // No watcher reports a trim or a revoked permission, so idle partitions are visited this often.
+    private static final Duration REVIEW = Duration.ofSeconds(5);
+
+    private final Runnable wake;
+    private final Semaphore room;
+    private final Queue<SessionPartition> due = new ConcurrentLinkedQueue<>();
+    private final Map<TopicPartition, SessionPartition> partitions = new HashMap<>();
+    private final List<SessionPartition> repeated = new ArrayList<>(); // guarded by this, as above
+    private int reserved; // of the room; guarded by this
+    private boolean isClosed; // guarded by this
+    private int id = FetchMetadata.INVALID_SESSION_ID;
+    private int epoch = FetchMetadata.INITIAL_EPOCH;
+    private long turns;
+    private Deadline review = Deadline.after(REVIEW);
+
+    /// A session without an id, with the partitions of the full request `asked`.
+    ///
+    /// @param wake runs when a partition becomes due, and must not block
+    /// @param room has a permit for each partition that sessions with an id may still take
+    FetchSession(FetchRequestData asked, Runnable wake, Semaphore room) {
+        this.wake = wake;
+        this.room = room;
+        for (FetchTopic topic : asked.topics()) {
+            for (FetchPartition one : topic.partitions()) {
+                SessionPartition added = newPartition(topic.topic(), one);
+                if (partitions.putIfAbsent(
+                                new TopicPartition(topic.topic(), one.partition()), added)
+                        != null) {
+                    repeated.add(added);
+                }
+            }
+        }
+    }
+
+    private SessionPartition newPartition(String topic, FetchPartition asked) {
+        var partition = new SessionPartition(topic, due::add, wake);
+        partition.ask(asked);
+        moveToEnd(partition);
+        return partition;
+    }
+
+    /// Gives the session `newId`, unless it cannot be kept. Returns whether it has the id.
+    synchronized boolean keepAs(int newId) {
+        if (repeated.isEmpty()
+                && partitions.keySet().stream().allMatch(key -> Topics.isName(key.topic()))
+                && reserve()) {
+            id = newId;
+            epoch = FetchMetadata.nextEpoch(epoch);
+        }
+        return isKept();
+    }
+
+    /// Applies an incremental request. Returns false if the session cannot be kept any longer.
+    synchronized boolean update(FetchRequestData asked) {
+        for (FetchTopic topic : asked.topics()) {
+            if (!Topics.isName(topic.topic())) {
+                return false;
+            }
+            for (FetchPartition one : topic.partitions()) {
+                partitions
+                        .computeIfAbsent(
+                                new TopicPartition(topic.topic(), one.partition()),
+                                key -> newPartition(key.topic(), one))
+                        .ask(one);
+            }
+        }
+        for (ForgottenTopic topic : asked.forgottenTopicsData()) {
+            for (int index : topic.partitions()) {
+                Optional.ofNullable(partitions.remove(new TopicPartition(topic.topic(), index)))
+                        .ifPresent(SessionPartition::close);
+            }
+        }
+        if (review.hasPassed()) {
+            review = Deadline.after(REVIEW);
+            partitions.values().forEach(SessionPartition::makeDue);
+        }
+        epoch = FetchMetadata.nextEpoch(epoch);
+        return !isClosed && reserve();
+    }
+
+    private boolean reserve() {
+        int more = partitions.size() - reserved;
+        if (more > 0 && !room.tryAcquire(more)) {
+            return false;
+        }
+        room.release(Math.max(0, -more));
+        reserved += more;
+        return true;
+    }
+
+    /// Takes the partitions that have become due since the last call.
+    List<SessionPartition> takeDue() {
+        List<SessionPartition> taken = new ArrayList<>();
+        for (SessionPartition next = due.poll(); next != null; next = due.poll()) {
+            taken.add(next);
+        }
+        taken.removeIf(partition -> !partition.take());
+        return taken;
+    }
+
+    /// Lets all other partitions go first when a response has no room for all.
+    void moveToEnd(SessionPartition partition) {
+        partition.setTurn(turns++);
+    }
+
+    boolean isKept() {
+        return id != FetchMetadata.INVALID_SESSION_ID;
+    }
+
+    /// 0 unless it [#isKept].
+    int id() {
+        return id;
+    }
+
+    /// The epoch that the next request must have.
+    int epoch() {
+        return epoch;
+    }
+
+    synchronized boolean isEmpty() {
+        return partitions.isEmpty();
+    }
+
+    synchronized boolean isClosed() {
+        return isClosed;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        partitions.values().forEach(SessionPartition::close);
+        repeated.forEach(SessionPartition::close);
+        partitions.clear();
+        due.clear();
+        room.release(reserved);
+        reserved = 0;
+    }
+}

@@ -1,0 +1,89 @@
+package proglog.kafka;
+
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchMetadata;
+
+/// Finds the [FetchSession] of a request. Thread-safe.
+///
+/// A connection keeps at most one session, which ends with it. So no client can use the session of
+/// another, and none has to be evicted. The protocol lets a node decline or drop a session at any
+/// time: the client then names all its partitions again.
+final class FetchSessions {
+
+    private static final AttributeKey<FetchSession> KEPT = AttributeKey.valueOf("proglog.fetch");
+
+    private final Semaphore room;
+
+    /// @param maxPartitions of all sessions that are kept
+    FetchSessions(int maxPartitions) {
+        this.room = new Semaphore(maxPartitions);
+    }
+
+    /// Whether `asked` names all its partitions, and gets a result for each.
+    static boolean isFull(FetchRequestData asked) {
+        return asked.sessionEpoch() == FetchMetadata.INITIAL_EPOCH
+                || asked.sessionEpoch() == FetchMetadata.FINAL_EPOCH;
+    }
+
+    /// The session that `asked` begins or continues, which the caller closes unless it is kept.
+    /// Throws Kafka's error for a request that does not continue the connection's session.
+    FetchSession of(FetchRequestData asked, Connection connection) {
+        Channel channel = connection.client().channel();
+        Optional<FetchSession> named =
+                Optional.ofNullable(channel.attr(KEPT).get())
+                        .filter(kept -> kept.id() == asked.sessionId() && !kept.isClosed());
+        if (!isFull(asked)) {
+            return continued(
+                    named.orElseThrow(Errors.FETCH_SESSION_ID_NOT_FOUND::exception),
+                    asked,
+                    connection);
+        }
+        named.ifPresent(FetchSession::close);
+        FetchSession session = new FetchSession(asked, connection::wake, room);
+        if (asked.sessionEpoch() == FetchMetadata.INITIAL_EPOCH) {
+            keep(session, channel);
+        }
+        return session;
+    }
+
+    private FetchSession continued(
+            FetchSession session, FetchRequestData asked, Connection connection) {
+        if (asked.sessionEpoch() != session.epoch()) {
+            throw Errors.INVALID_FETCH_SESSION_EPOCH.exception();
+        }
+        if (!session.update(asked)) {
+            session.close();
+            throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
+        }
+        if (session.isEmpty()) { // as in Kafka, that ends a session
+            session.close();
+            return new FetchSession(new FetchRequestData(), connection::wake, room);
+        }
+        return session;
+    }
+
+    private static void keep(FetchSession session, Channel channel) {
+        FetchSession before = channel.attr(KEPT).get();
+        if (before != null) {
+            before.close();
+        }
+        if (!session.keepAs(ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE))) {
+            return;
+        }
+        channel.attr(KEPT).set(session);
+        if (before == null) {
+            channel.closeFuture()
+                    .addListener(_ -> Objects.requireNonNull(channel.attr(KEPT).get()).close());
+        }
+        if (!channel.isOpen()) { // the listener may have run already
+            session.close();
+        }
+    }
+}
