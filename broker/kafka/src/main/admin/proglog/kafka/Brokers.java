@@ -22,20 +22,35 @@ record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds) {
     }
 
     int id(String node) {
-        return nodes.stream()
-                .filter(one -> one.name().equals(node))
-                .mapToInt(Topics.Broker::id)
-                .findAny()
-                .orElseGet(() -> absentIds.applyAsInt(node));
+        for (Topics.Broker one : nodes) { // runs for each replica of a response
+            if (one.name().equals(node)) {
+                return one.id();
+            }
+        }
+        return absentIds.applyAsInt(node);
     }
 
     /// Those that clients are told of. A node that is cut off names the others all the same, or its
     /// clients would never ask one of them.
     List<Topics.Broker> listed() {
-        boolean isCutOff = nodes.stream().filter(Topics.Broker::isUp).count() * 2 <= nodes.size();
-        return nodes.stream()
-                .filter(node -> !node.address().isEmpty() && (node.isUp() || isCutOff))
-                .toList();
+        return nodes.stream().filter(this::isListed).toList();
+    }
+
+    boolean isListed(String node) {
+        for (Topics.Broker one : nodes) {
+            if (one.name().equals(node)) {
+                return isListed(one);
+            }
+        }
+        return false;
+    }
+
+    private boolean isListed(Topics.Broker node) {
+        return !node.address().isEmpty() && (node.isUp() || isCutOff());
+    }
+
+    private boolean isCutOff() {
+        return nodes.stream().filter(Topics.Broker::isUp).count() * 2 <= nodes.size();
     }
 
     /// The rack of `node`, which is its zone; null without one, as in Kafka's protocol.

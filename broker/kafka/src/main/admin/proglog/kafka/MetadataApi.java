@@ -3,6 +3,7 @@ package proglog.kafka;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                 .distinct()
                                 .toList();
         boolean mayCreate = isCurrent && request.allowAutoTopicCreation() && !request.isAllTopics();
-        awaitFirstLeaders(asked, caller);
+        Map<Uuid, String> names = namesById(asked);
+        awaitFirstLeaders(asked.stream().map(topic -> name(topic, names)).toList(), caller);
         Brokers brokers = Brokers.of(topics);
         MetadataResponseData response =
                 new MetadataResponseData()
@@ -81,7 +83,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                     .setPort(address.port()));
         }
         for (MetadataRequestTopic topic : asked) {
-            MetadataResponseTopic described = describe(topic, brokers, isCurrent, isUsable, caller);
+            MetadataResponseTopic described =
+                    describe(topic, name(topic, names), brokers, isCurrent, isUsable, caller);
             // As in Kafka, the response that creates a topic tells the client to ask again.
             if (mayCreate && described.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
                 described.setErrorCode(create(topic.name(), caller).code());
@@ -104,11 +107,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
 
     // In Kafka a partition has a leader from its creation on. Some clients reject a whole response
     // for one partition without, even if that is of a topic which another client is creating.
-    private void awaitFirstLeaders(List<MetadataRequestTopic> asked, Caller caller) {
+    private void awaitFirstLeaders(List<String> asked, Caller caller) {
         long now = System.currentTimeMillis();
         List<LogState> young =
                 asked.stream()
-                        .map(this::name)
                         .flatMap(topic ->
                                 topics.partitions(topic).stream()
                                         .filter(partition ->
@@ -133,15 +135,18 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 : new MetadataRequestTopic().setTopicId(asked.topicId());
     }
 
-    private String name(MetadataRequestTopic asked) {
-        if (asked.topicId().equals(Uuid.ZERO_UUID)) {
-            return Objects.requireNonNullElse(asked.name(), "");
+    private Map<Uuid, String> namesById(List<MetadataRequestTopic> asked) {
+        Map<Uuid, String> names = new HashMap<>();
+        if (asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))) {
+            topics.all().forEach((name, partitions) -> names.put(TopicIds.of(partitions), name));
         }
-        return topics.all().entrySet().stream()
-                .filter(topic -> TopicIds.of(topic.getValue()).equals(asked.topicId()))
-                .map(Map.Entry::getKey)
-                .findAny()
-                .orElse("");
+        return names;
+    }
+
+    private static String name(MetadataRequestTopic asked, Map<Uuid, String> names) {
+        return asked.topicId().equals(Uuid.ZERO_UUID)
+                ? Objects.requireNonNullElse(asked.name(), "")
+                : names.getOrDefault(asked.topicId(), "");
     }
 
     // Returns the error for the client; another client may have created the topic first. A client
@@ -191,11 +196,11 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     // Only a current catalogue can say that there is no such topic.
     private MetadataResponseTopic describe(
             MetadataRequestTopic asked,
+            String name,
             Brokers brokers,
             boolean isCurrent,
             boolean isUsable,
             Caller caller) {
-        String name = name(asked);
         boolean isById = !asked.topicId().equals(Uuid.ZERO_UUID);
         MetadataResponseTopic topic =
                 new MetadataResponseTopic()
@@ -233,11 +238,11 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                         .setIsrNodes(topics.inSync(partition).stream().map(brokers::id).toList())
                         .setOfflineReplicas(
                                 replicas.stream()
-                                        .filter(node -> brokers.address(node).isEmpty())
+                                        .filter(node -> !brokers.isListed(node))
                                         .map(brokers::id)
                                         .toList());
         Optional<Topics.Leader> leader =
-                topics.leader(partition).filter(one -> brokers.address(one.name()).isPresent());
+                topics.leader(partition).filter(one -> brokers.isListed(one.name()));
         return leader.isPresent()
                 ? result.setLeaderId(brokers.id(leader.get().name()))
                         .setLeaderEpoch((int) leader.get().term())

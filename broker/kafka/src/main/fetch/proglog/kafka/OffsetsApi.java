@@ -46,9 +46,20 @@ record OffsetsApi(Topics topics) {
         return partition;
     }
 
+    private void begin(Confirmations offsets, String topic, int partition, Caller caller) {
+        if (caller.sees(topic)) {
+            topics.partition(topic, partition).flatMap(topics::led).ifPresent(offsets::begin);
+        }
+    }
+
     OffsetForLeaderEpochResponseData endOfEpoch(
             OffsetForLeaderEpochRequestData request, Caller caller) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        Confirmations offsets = new Confirmations();
+        for (OffsetForLeaderTopic topic : request.topics()) {
+            topic.partitions()
+                    .forEach(one -> begin(offsets, topic.topic(), one.partition(), caller));
+        }
         for (OffsetForLeaderTopic topic : request.topics()) {
             var ofTopic = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             response.topics().add(ofTopic);
@@ -60,6 +71,7 @@ record OffsetsApi(Topics topics) {
                             endOfEpoch(
                                     KafkaErrors.led(topics, topic.topic(), asked.partition()),
                                     asked,
+                                    offsets,
                                     result);
                         });
                 ofTopic.partitions().add(result.setErrorCode(error.error().code()));
@@ -69,12 +81,15 @@ record OffsetsApi(Topics topics) {
     }
 
     private static void endOfEpoch(
-            Partition partition, OffsetForLeaderPartition asked, EpochEndOffset result) {
+            Partition partition,
+            OffsetForLeaderPartition asked,
+            Confirmations offsets,
+            EpochEndOffset result) {
         History history = requireEpoch(partition, asked.currentLeaderEpoch()).history();
         if (asked.leaderEpoch() >= 0) {
             result.setEndOffset(
                             history.divergence(asked.leaderEpoch())
-                                    .orElseGet(() -> confirmed(partition).next()))
+                                    .orElseGet(() -> offsets.of(partition).next()))
                     .setLeaderEpoch(asked.leaderEpoch());
         }
     }
@@ -91,6 +106,11 @@ record OffsetsApi(Topics topics) {
                                                         new TopicPartition(
                                                                 topic.name(),
                                                                 one.partitionIndex()))));
+        Confirmations offsets = new Confirmations();
+        for (ListOffsetsTopic topic : request.topics()) {
+            topic.partitions()
+                    .forEach(one -> begin(offsets, topic.name(), one.partitionIndex(), caller));
+        }
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse ofTopic = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(ofTopic);
@@ -111,6 +131,7 @@ record OffsetsApi(Topics topics) {
                                             asked.currentLeaderEpoch());
                             find(
                                     partition,
+                                    offsets.of(partition),
                                     asked.timestamp(),
                                     request.isolationLevel() == IsolationLevel.READ_COMMITTED.id(),
                                     result);
@@ -139,10 +160,10 @@ record OffsetsApi(Topics topics) {
 
     private static void find(
             Partition partition,
+            OffsetRange all,
             long time,
             boolean readsCommitted,
             ListOffsetsPartitionResponse result) {
-        OffsetRange all = confirmed(partition);
         OffsetRange held =
                 readsCommitted
                         ? new OffsetRange(all.first(), partition.transactions().stableOffset(all))

@@ -36,10 +36,11 @@ final class KnownTopics {
     /// were reading a partition when it was recovered must return to their committed offsets. An
     /// [EpochGroup] sees to that itself.
     void lookAt(CatalogueState latest, Map<String, ConsumerGroup> groups, long now) {
-        if (catalogue.equals(Optional.of(latest))) {
+        boolean isSame = catalogue.equals(Optional.of(latest));
+        catalogue = Optional.of(latest); // the same object makes the next comparison quick
+        if (isSame) {
             return;
         }
-        catalogue = Optional.of(latest);
         TopicLayout view = TopicLayout.of(Topics.all(latest));
         topics = view.equals(topics) ? topics : view;
         List<LogState> recovered =

@@ -45,6 +45,7 @@ final class ProduceApi {
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
     private final MemoryPool responses;
     private final Supplier<Long> transactionBytes;
+    private final Supplier<Long> producerBytes;
     private final Crowding crowding = new Crowding();
     private final Map<Partition, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -53,6 +54,8 @@ final class ProduceApi {
         this.topics = topics;
         this.requests = requests;
         this.responses = responses;
+        this.producerBytes =
+                Suppliers.memoizeWithExpiration(topics::producerBytes, Duration.ofSeconds(1));
         this.transactionBytes =
                 Suppliers.memoizeWithExpiration(
                         topics.transactions()::bytes, Duration.ofSeconds(1));
@@ -65,7 +68,7 @@ final class ProduceApi {
         }
 
         caller.requireAnyPermission();
-        if (request.producerId() < 0 && topics.producerBytes() > Limits.PRODUCERS_BYTES) {
+        if (request.producerId() < 0 && producerBytes.get() > Limits.PRODUCERS_BYTES) {
             throw crowding.rejection(
                     Errors.COORDINATOR_LOAD_IN_PROGRESS,
                     ("idempotent producers of the last day take %s bytes, an eighth of the heap,"

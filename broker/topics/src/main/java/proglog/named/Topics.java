@@ -311,8 +311,7 @@ public final class Topics {
     /// The memory in which the replicas on this node remember idempotent producers.
     public long producerBytes() {
         long now = System.currentTimeMillis();
-        return catalogue().getLogsMap().values().stream()
-                .flatMap(partition -> routes.reconciler().open(partition).stream())
+        return routes.reconciler().replicas().stream()
                 .mapToLong(replica -> replica.partition().producerBytes(now))
                 .sum();
     }
