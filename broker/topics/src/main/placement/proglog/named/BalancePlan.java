@@ -10,27 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import proglog.named.MinCostFlow.Edge;
-import proglog.named.MinCostFlow.Vertex;
 import proglog.named.v1.RebalanceResponse.Move;
 
 /// Where replicas and leaders belong in a balanced cluster. It is a pure function of the nodes and
 /// the partitions. Immutable.
 ///
-/// Each replica is a unit of a [MinCostFlow]. The costs are the goals, and each goal outweighs all
-/// that follow it in the list of constants. A cost that grows with each unit spreads units evenly.
-///
-/// ```text
-///   partition ─ ZONE ─▶ its part in a zone ─ MOVE ─▶ topic on node ─ TOPIC ─▶ node ─ NODE ─▶ sink
-/// ```
-///
-/// A second flow chooses the leaders among the planned replicas in the same way.
+/// One [Spread] places the replicas, and a second one chooses the leaders among them.
 ///
 /// @param replicas the nodes of each partition, the preferred leader first
 /// @param moves what leads there
@@ -42,17 +32,6 @@ record BalancePlan(
         List<Move> moves,
         Set<String> lackingRoom,
         List<String> lackingZones) {
-
-    private static final long EXCESS = 1L << 56; // a replica above a node's limit
-    private static final long ZONE =
-            1L << 50; // for each other replica of the partition in the zone
-    private static final long NODE = 1L << 39; // for each other replica on the node
-    private static final long TOPIC = 1L << 29; // for each of those that is of the same topic
-    private static final long MOVE = 1L << 22; // a replica on a node that does not have it yet
-
-    // A fixed random cost for each pair of partition and node leaves one best plan. So the plan
-    // after a move is the rest of the plan before it.
-    private static final int TIE = 1 << 16;
 
     /// @param zone empty if the node has none; it then counts as a zone of its own
     /// @param limit how many replicas it may have; 0 empties the node
@@ -68,7 +47,7 @@ record BalancePlan(
             return limit > 0 && !isBarred;
         }
 
-        private String domain() {
+        String domain() {
             return zone.isEmpty() ? "node " + name : zone;
         }
     }
@@ -233,59 +212,12 @@ record BalancePlan(
             BiPredicate<PartitionLoad, Node> isAllowed,
             Function<PartitionLoad, List<String>> present,
             ToIntFunction<Node> capacity) {
-        record Choice(PartitionLoad partition, Node node, Edge edge) {}
-        MinCostFlow flow = new MinCostFlow();
-        List<Choice> choices = new ArrayList<>();
-        List<Vertex> units = new ArrayList<>();
-        for (PartitionLoad partition : partitions) {
-            Vertex source = new Vertex();
-            String topic = PartitionNames.topic(partition.name());
-            List<String> now = present.apply(partition);
-            Map<String, Vertex> zones = new HashMap<>();
-            for (Node node :
-                    nodes.stream().filter(one -> isAllowed.test(partition, one)).toList()) {
-                Vertex onNode =
-                        flow.vertex(
-                                List.of(node.name()),
-                                flow.sink(),
-                                capacity.applyAsInt(node),
-                                others -> NODE * others + (others < node.limit() ? 0 : EXCESS));
-                Vertex ofTopic =
-                        flow.vertex(
-                                List.of(node.name(), topic),
-                                onNode,
-                                partitions.size(),
-                                others -> TOPIC * others);
-                if (!zones.containsKey(node.domain())) {
-                    Vertex inZone = new Vertex();
-                    var _ = flow.connect(source, inZone, now.size(), others -> ZONE * others);
-                    zones.put(node.domain(), inZone);
-                }
-                long cost = (now.contains(node.name()) ? 0 : MOVE) + tie(partition, node);
-                Vertex inZone = Objects.requireNonNull(zones.get(node.domain()));
-                choices.add(
-                        new Choice(partition, node, flow.connect(inZone, ofTopic, 1, _ -> cost)));
-            }
-            units.addAll(Collections.nCopies(now.size(), source));
-        }
-        units.forEach(flow::send);
-        Map<PartitionLoad, List<Node>> chosen = new LinkedHashMap<>();
-        choices.stream()
-                .filter(choice -> choice.edge().isUsed())
-                .forEach(choice ->
-                        chosen.computeIfAbsent(choice.partition(), _ -> new ArrayList<>())
-                                .add(choice.node()));
-        return chosen;
+        return new Spread(nodes, isAllowed, present, capacity).of(partitions);
     }
 
-    private static int tie(PartitionLoad partition, Node node) {
-        long seed = ((long) partition.name().hashCode() << Integer.SIZE) + node.name().hashCode();
-        return new SplittableRandom(seed).nextInt(TIE);
-    }
-
-    // A new replica replaces one in its own zone, or else in the fullest zone, so that the
-    // partition is in no fewer zones between two moves.
-    private static List<Move> moves(PartitionLoad partition, List<Node> nodes, List<Node> planned) {
+    /// A new replica replaces one in its own zone, or else in the fullest zone, so that the
+    /// partition is in no fewer zones between two moves.
+    static List<Move> moves(PartitionLoad partition, List<Node> nodes, List<Node> planned) {
         List<Node> now = new ArrayList<>(nodes);
         now.removeIf(node -> !partition.replicas().contains(node.name()));
         List<Move> moves = new ArrayList<>();

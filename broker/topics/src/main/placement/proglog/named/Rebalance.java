@@ -31,7 +31,7 @@ final class Rebalance {
     /// Fails if there can be no plan now.
     ///
     /// @param without the nodes to empty
-    Rebalance(Placement placement, Descriptions reports, Set<String> without) {
+    Rebalance(Placement placement, Descriptions reports, Set<String> without, Planner planner) {
         this.placement = placement;
         this.reports = reports;
         this.without = without;
@@ -45,7 +45,7 @@ final class Rebalance {
                             .formatted(remaining, drainingNote()));
         }
         this.plan =
-                BalancePlan.of(
+                planner.plan(
                         nodes,
                         partitions.stream()
                                 .map(partition ->

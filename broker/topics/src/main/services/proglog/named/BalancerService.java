@@ -39,6 +39,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     private final ReplicaContext node;
     private final ClusterAdmin admin;
     private final Authorizer rules;
+    private final Planner planner = new Planner();
 
     BalancerService(Routes routes, Authorizer rules) {
         this.node = routes.node();
@@ -61,7 +62,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         Set<String> named = named(request, placement, reports);
         Set<String> without = new TreeSet<>(request.getWithoutList());
         without.addAll(draining(placement));
-        Rebalance rebalance = new Rebalance(placement, reports, without);
+        Rebalance rebalance = new Rebalance(placement, reports, without, planner);
         RebalanceResponse.Builder response =
                 rebalance.describe().setCancellations(cancellations(all));
         if (request.getStep() == Step.STEP_PLAN) {

@@ -296,6 +296,69 @@ final class BalancePlanTest {
         assertThat(plan().lackingRoom()).containsExactly("n2");
     }
 
+    private void addWideTopics(int count) {
+        nodes.replaceAll(node -> new Node(node.name(), node.zone(), 10_000, PLENTY));
+        for (int i = 0; i < count; i++) {
+            partitions.add(
+                    new PartitionLoad(
+                            PartitionNames.of("t" + i / 100, i % 100),
+                            0,
+                            List.of("n0", "n1", "n2")));
+        }
+    }
+
+    private void carryOut(Move move) {
+        partitions.replaceAll(one ->
+                one.name().equals(move.getLog())
+                        ? new PartitionLoad(
+                                one.name(),
+                                0,
+                                one.replicas().stream()
+                                        .map(node ->
+                                                node.equals(move.getFrom()) ? move.getTo() : node)
+                                        .toList())
+                        : one);
+    }
+
+    @Test
+    void aPlanInSlicesEvensOutTheNodesWithinTheirZones() {
+        addNodes("abcaa");
+        addWideTopics(1200);
+
+        BalancePlan plan = plan();
+
+        assertThat(nodes)
+                .map(node -> count(plan.replicas().values(), node))
+                .containsExactly(400, 1200, 1200, 400, 400);
+        assertThat(plan.moves()).hasSize(800);
+        assertThat(plan.lackingZones()).isEmpty();
+    }
+
+    @Test
+    void aPlanInSlicesEmptiesANode() {
+        addNodes("----");
+        addWideTopics(800);
+        nodes.set(0, new Node("n0", "", 0, 0));
+
+        assertThat(plan().moves()).hasSize(800).allMatch(move -> move.getFrom().equals("n0"));
+    }
+
+    @Test
+    void aLargePlanIsFollowedUntilSomethingElseChanges() {
+        addNodes("----");
+        addWideTopics(260);
+        Planner planner = new Planner();
+        BalancePlan first = planner.plan(List.copyOf(nodes), List.copyOf(partitions));
+        carryOut(first.moves().getFirst());
+
+        BalancePlan second = planner.plan(List.copyOf(nodes), List.copyOf(partitions));
+        nodes.set(3, new Node("n3", "", 10_000, 0));
+
+        assertThat(second.replicas()).isSameAs(first.replicas());
+        assertThat(second.moves()).isEqualTo(first.moves().subList(1, first.moves().size()));
+        assertThat(planner.plan(nodes, partitions).lackingRoom()).containsExactly("n3");
+    }
+
     @Test
     void plansTheLargestCluster() {
         addNodes("abcabcabc");

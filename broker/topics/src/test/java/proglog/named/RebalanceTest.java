@@ -97,7 +97,7 @@ final class RebalanceTest {
     }
 
     private Rebalance rebalance(String... without) {
-        return new Rebalance(placement(), reports(), Set.of(without));
+        return new Rebalance(placement(), reports(), Set.of(without), new Planner());
     }
 
     private Move begin(Rebalance rebalance, int maxMoving) {
