@@ -32,6 +32,7 @@ public final class Telemetry implements AutoCloseable {
 
     private static final String SCOPE = "proglog";
     private static final long CLOSE_SECONDS = 5;
+    private static final int MAX_SERIES = 25_000; // of one metric; the SDK merges further ones
 
     private final Optional<OpenTelemetrySdk> sdk;
     private final PrometheusRegistry prometheus;
@@ -73,12 +74,12 @@ public final class Telemetry implements AutoCloseable {
                         .setResource(resource)
                         // exemplars cost an object for each measurement, and are not used
                         .setExemplarFilter(ExemplarFilter.alwaysOff());
-        readers.forEach(meters::registerMetricReader);
+        readers.forEach(reader -> meters.registerMetricReader(reader, _ -> MAX_SERIES));
         PrometheusRegistry prometheus = new PrometheusRegistry();
         if (config.prometheus()) {
             PrometheusMetricReader reader =
                     PrometheusMetricReader.builder().setOtelScopeLabelsEnabled(false).build();
-            meters.registerMetricReader(reader);
+            meters.registerMetricReader(reader, _ -> MAX_SERIES);
             prometheus.register(reader);
         }
         OpenTelemetrySdk sdk =

@@ -99,6 +99,22 @@ final class NodeMetricsTest {
     }
 
     @Test
+    void countsTheIdlePartitionsOfANodeWithMany() {
+        NodeMetrics metrics =
+                NodeMetrics.parse(
+                        """
+                        proglog_logs_leading{proglog_log="(idle)"} 1500.0
+                        proglog_logs_has_leader{proglog_log="read-here"} 1.0
+                        proglog_logs_leading{proglog_log="read-here"} 0.0
+                        proglog_logs_has_leader{proglog_log="lost"} 0.0
+                        """);
+        PartitionStatus status = new PartitionStatus(Map.of("node-0", metrics));
+
+        assertThat(status.logs()).containsExactly("lost");
+        assertThat(status.idle()).isEqualTo(1500);
+    }
+
+    @Test
     void aDevNodeServesKafkaWithoutCertificates() {
         String kafka = "proglog_kafka_connections 0.0\n";
 

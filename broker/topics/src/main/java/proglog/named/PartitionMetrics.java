@@ -5,9 +5,13 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.BatchCallback;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
@@ -19,6 +23,9 @@ import proglog.named.v1.LogState;
 /// The metrics of partitions, and of the consumers of all logs, measured when they are read. They
 /// have names of their own, so that a sum over a series of the default log stays what it was.
 /// Thread-safe.
+///
+/// A reading costs as much as it has series. So where there are many partitions, an idle one has
+/// only the series that an alert or a rate needs, and is otherwise part of a sum.
 final class PartitionMetrics {
 
     private static final AttributeKey<String> PARTITION = AttributeKey.stringKey("proglog.log");
@@ -27,6 +34,9 @@ final class PartitionMetrics {
     private static final AttributeKey<String> REASON = AttributeKey.stringKey("proglog.reason");
     private static final AttributeKey<String> CONFIG = AttributeKey.stringKey("proglog.config");
     private static final String DEFAULT_LOG = "(default)";
+    private static final Attributes IDLE = Attributes.of(PARTITION, "(idle)");
+    private static final int MANY_REPLICAS = 1000;
+    private static final int MANY_PARTITIONS = 2000;
     private static final int MAX_CONSUMERS = 20; // of a partition: those that lag most
 
     private final Routes routes;
@@ -48,6 +58,13 @@ final class PartitionMetrics {
     private final ObservableLongMeasurement term;
     private final ObservableLongMeasurement behind;
     private final Traffic.Shown traffic;
+    private final Map<Long, PartitionActivity> activities = new HashMap<>(); // guarded by this
+
+    /// The sums of the idle replicas.
+    private static final class Idle {
+        private long leading;
+        private long bytes;
+    }
 
     private PartitionMetrics(Meter meter, Routes routes, Topics topics, ReplicatedLog defaultLog) {
         this.topics = topics;
@@ -129,25 +146,47 @@ final class PartitionMetrics {
                 all.traffic.cursors());
     }
 
-    private void measure() {
+    /// Whether idle partitions lack series of their own.
+    static boolean areMany(Routes routes) {
+        return routes.node().catalogue().state().getLogsCount() > MANY_PARTITIONS
+                || routes.reconciler().replicas().size() > MANY_REPLICAS;
+    }
+
+    private synchronized void measure() {
         ReplicaContext node = routes.node();
         CatalogueState all = node.catalogue().state();
-        replicas.record(node.placement(all).replicasOn(node.name()));
+        Collection<LogState> partitions = all.getLogsMap().values();
+        replicas.record(
+                partitions.stream()
+                        .filter(one -> Assignments.on(one, node.name()).isPresent())
+                        .count());
         limit.record(node.maxReplicas());
         node.reports()
                 .formatsOfAll()
                 .forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
         measureDifferences(node);
-        measureConsumers(DEFAULT_LOG, defaultLog, held -> held);
+        measureConsumers(DEFAULT_LOG, defaultLog, held -> held, true);
         if (!routes.reconciler().isCurrent()) {
             return;
         }
-        all.getLogsMap().values().forEach(this::measure);
-        topics.ledGroups()
-                .ifPresent(groups ->
-                        all.getLogsMap()
-                                .values()
-                                .forEach(partition -> measureGroups(partition, groups)));
+        if (activities.size() > partitions.size()) {
+            activities
+                    .keySet()
+                    .retainAll(
+                            partitions.stream().map(LogState::getId).collect(Collectors.toSet()));
+        }
+        boolean showsAll = !areMany(routes);
+        List<?> cluster = PartitionActivity.cluster(node.reports());
+        Optional<GroupStore> groups = topics.ledGroups();
+        Idle idle = new Idle();
+        for (LogState partition : partitions) {
+            boolean isShown = measure(partition, cluster, showsAll, idle);
+            groups.ifPresent(store -> measureGroups(partition, store, isShown));
+        }
+        if (!showsAll) {
+            leading.record(idle.leading, IDLE);
+            size.record(idle.bytes, IDLE);
+        }
     }
 
     private void measureDifferences(ReplicaContext node) {
@@ -163,9 +202,10 @@ final class PartitionMetrics {
     }
 
     // A sound partition has one series, not one for each reason.
-    private void measureRisks(LogState partition) {
-        Set<Risks.Reason> reasons = routes.node().reports().risks(partition).all().keySet();
-        String name = partition.getName();
+    private void record(String name, PartitionActivity.Health health, boolean isLed) {
+        hasLeader.record(isLed ? 1 : 0, Attributes.of(PARTITION, name));
+        missing.record(health.missing(), Attributes.of(PARTITION, name));
+        List<Risks.Reason> reasons = health.risks();
         if (reasons.isEmpty()) {
             atRisk.record(0, Attributes.of(PARTITION, name, REASON, "none"));
         }
@@ -174,64 +214,102 @@ final class PartitionMetrics {
     }
 
     // Uses the reports, and so excludes what retention has deleted.
-    private void measureGroups(LogState partition, GroupStore groups) {
+    private void measureGroups(LogState partition, GroupStore groups, boolean isShown) {
+        Map<String, Long> positions = groups.positions(partition);
+        if (positions.isEmpty()) {
+            return;
+        }
         partition.getCopiesList().stream()
                 .flatMap(replica ->
                         routes.node().reports().open(partition, replica.getNode()).stream())
                 .mapToLong(one -> one.hasCommittedEnd() ? one.getCommittedEnd() : one.getNext())
                 .max()
                 .ifPresent(end ->
-                        record(
-                                partition.getName(),
-                                groups.positions(partition),
-                                new OffsetRange(0, end)));
+                        record(partition.getName(), positions, new OffsetRange(0, end), isShown));
     }
 
-    private void measure(LogState partition) {
+    // Returns whether the partition has all its series.
+    private boolean measure(LogState partition, List<?> cluster, boolean showsAll, Idle idle) {
+        NodeStatuses reports = routes.node().reports();
+        PartitionActivity activity =
+                activities.computeIfAbsent(partition.getId(), _ -> new PartitionActivity());
+        PartitionActivity.Health health =
+                activity.health(
+                        reports.replicas(partition), cluster, () -> reports.risks(partition));
+        boolean isLed = routes.leader(partition).isPresent();
+        boolean isSound = isLed && health.isSound();
+        Optional<Replica> here = routes.reconciler().open(partition);
+        boolean isShown = showsAll || here.filter(replica -> isBusy(replica, activity)).isPresent();
+        if (isShown || !isSound) {
+            record(partition.getName(), health, isLed);
+        }
+        if (here.isEmpty()) {
+            return isShown;
+        }
+        Replica replica = here.get();
         Attributes name = Attributes.of(PARTITION, partition.getName());
-        hasLeader.record(routes.leader(partition).isPresent() ? 1 : 0, name);
-        missing.record(routes.node().reports().replicas(partition).missing(), name);
-        measureRisks(partition);
-        routes.reconciler()
-                .open(partition)
-                .ifPresent(replica -> {
-                    CopyReport report = replica.report(true);
-                    leading.record(report.getLeads() ? 1 : 0, name);
-                    first.record(report.getFirst(), name);
-                    next.record(report.getNext(), name);
-                    size.record(report.getBytes(), name);
-                    term.record(report.getTerm(), name);
-                    traffic.record(replica.partition().traffic(), name);
-                    if (report.getLeads()) {
-                        behind.record(
-                                replica.log().consensus().stats().lag().values().stream()
-                                        .reduce(0L, Math::max),
-                                name);
-                    }
-                    measureConsumers(
-                            partition.getName(),
-                            replica.log(),
-                            held ->
-                                    TransactionReports.counted(
-                                            replica.partition().transactions(), held));
-                });
+        int leads = replica.partition().leads() ? 1 : 0;
+        if (isShown || !isSound) {
+            leading.record(leads, name);
+        } else {
+            idle.leading += leads;
+        }
+        if (isShown) {
+            measure(replica, name);
+        } else {
+            idle.bytes += activity.idleBytes(() -> replica.report(true).getBytes());
+        }
+        traffic.record(replica.partition().traffic(), name, isShown);
+        measureConsumers(
+                partition.getName(),
+                replica.log(),
+                held -> TransactionReports.counted(replica.partition().transactions(), held),
+                isShown);
+        return isShown;
+    }
+
+    private static boolean isBusy(Replica replica, PartitionActivity activity) {
+        try {
+            long served = replica.partition().traffic().records();
+            Object progress =
+                    List.of(replica.log().offsets(), replica.partition().compactedEnd(), served);
+            return activity.isBusy(progress, served > 0, System.nanoTime());
+        } catch (CommitLogException _) { // the replica is closed
+            return false;
+        }
+    }
+
+    private void measure(Replica replica, Attributes name) {
+        CopyReport report = replica.report(true);
+        first.record(report.getFirst(), name);
+        next.record(report.getNext(), name);
+        size.record(report.getBytes(), name);
+        term.record(report.getTerm(), name);
+        if (report.getLeads()) {
+            behind.record(
+                    replica.log().consensus().stats().lag().values().stream().reduce(0L, Math::max),
+                    name);
+        }
     }
 
     // Only on the leader, so that each consumer has one series.
     private void measureConsumers(
-            String name, ReplicatedLog log, UnaryOperator<OffsetRange> counted) {
+            String name, ReplicatedLog log, UnaryOperator<OffsetRange> counted, boolean isShown) {
         if (!log.consensus().leadership().isSelf()) {
             return;
         }
         try {
-            record(name, log.positions().applied(), counted.apply(log.offsets()));
+            record(name, log.positions().applied(), counted.apply(log.offsets()), isShown);
         } catch (CommitLogException _) {
             // the replica is closed
         }
     }
 
-    private void record(String partition, Map<String, Long> positions, OffsetRange there) {
+    // Of a partition that is not shown, only the consumers that lag.
+    private void record(
+            String partition, Map<String, Long> positions, OffsetRange there, boolean isShown) {
         positions.entrySet().stream()
+                .filter(one -> isShown || one.getValue() < there.next())
                 .sorted(Map.Entry.comparingByValue())
                 .limit(MAX_CONSUMERS)
                 .forEach(one -> {

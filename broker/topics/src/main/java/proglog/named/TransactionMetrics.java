@@ -33,10 +33,12 @@ record TransactionMetrics(
     }
 
     private void measure() {
-        for (LogState partition : routes.node().catalogue().state().getLogsMap().values()) {
-            routes.reconciler()
-                    .open(partition)
-                    .ifPresent(replica -> measure(partition, replica.partition().transactions()));
+        boolean showsAll = !PartitionMetrics.areMany(routes);
+        for (Replica replica : routes.reconciler().replicas()) {
+            PartitionTransactions transactions = replica.partition().transactions();
+            if (showsAll || !transactions.open().isEmpty()) {
+                measure(replica.state(), transactions);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import proglog.Bytes;
 import proglog.observability.LogFailures;
 import proglog.observability.LogMeter;
@@ -72,6 +73,11 @@ final class Traffic implements LogMeter {
         cursors.decrement();
     }
 
+    /// How many records clients have appended and read.
+    long records() {
+        return appendedRecords.sum() + readRecords.sum();
+    }
+
     /// The series that show the traffic of all replicas.
     record Shown(
             ObservableLongMeasurement appendedRecords,
@@ -102,13 +108,20 @@ final class Traffic implements LogMeter {
                     .buildObserver();
         }
 
-        /// Records `traffic` with the labels of its `partition`.
-        void record(Traffic traffic, Attributes partition) {
-            appendedRecords.record(traffic.appendedRecords.sum(), partition);
-            appendedBytes.record(traffic.appendedBytes.sum(), partition);
-            readRecords.record(traffic.readRecords.sum(), partition);
-            readBytes.record(traffic.readBytes.sum(), partition);
-            cursors.record(traffic.cursors.sum(), partition);
+        /// Records `traffic` with the labels of its `partition`. A counter that has counted stays,
+        /// because a gap would falsify its rate.
+        void record(Traffic traffic, Attributes partition, boolean showsZero) {
+            BiConsumer<ObservableLongMeasurement, LongAdder> show =
+                    (series, count) -> {
+                        if (showsZero || count.sum() != 0) {
+                            series.record(count.sum(), partition);
+                        }
+                    };
+            show.accept(appendedRecords, traffic.appendedRecords);
+            show.accept(appendedBytes, traffic.appendedBytes);
+            show.accept(readRecords, traffic.readRecords);
+            show.accept(readBytes, traffic.readBytes);
+            show.accept(cursors, traffic.cursors);
             traffic.failures.forEach((kind, count) ->
                     failures.record(count.sum(), partition.toBuilder().putAll(kind).build()));
         }

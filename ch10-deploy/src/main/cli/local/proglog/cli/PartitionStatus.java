@@ -9,6 +9,9 @@ import java.util.Optional;
 /// @param nodes the metrics of the nodes that respond, by name
 record PartitionStatus(Map<String, NodeMetrics> nodes) {
 
+    // With many partitions, the metrics sum up those that are idle and sound under this name.
+    private static final String IDLE = "(idle)";
+
     /// What the node `name` says about a log that it leads.
     private record Leader(String name, Map<String, Long> values) {
 
@@ -24,10 +27,28 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
         return nodes.values().stream()
                 .flatMap(node -> node.logs().entrySet().stream())
                 .filter(log -> log.getValue().containsKey("proglog_logs_has_leader"))
+                .filter(log -> !mayBeIdle(log.getKey(), log.getValue()))
                 .map(Map.Entry::getKey)
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    // A follower may show a partition that its leader finds idle.
+    private boolean mayBeIdle(String log, Map<String, Long> values) {
+        return values.getOrDefault("proglog_logs_has_leader", 0L) == 1
+                && nodes.values().stream().anyMatch(node -> node.logs().containsKey(IDLE))
+                && leader(log).isEmpty();
+    }
+
+    /// How many partitions are idle and sound, and therefore not among the [#logs].
+    long idle() {
+        return nodes.values().stream()
+                .mapToLong(node ->
+                        node.logs()
+                                .getOrDefault(IDLE, Map.of())
+                                .getOrDefault("proglog_logs_leading", 0L))
+                .sum();
     }
 
     boolean allHaveLeaders() {

@@ -157,6 +157,11 @@ final class StatusCommand extends LocalCommand {
             err().println();
             partitions.table().print(err());
         }
+        if (partitions.idle() > 0) {
+            err().printf(
+                            "%n%s idle partitions are in sync; ./proglog log list shows them%n",
+                            partitions.idle());
+        }
         boolean isHealthy =
                 found.stream().allMatch(NodeState::works)
                         && found.stream().anyMatch(NodeState::leads)
