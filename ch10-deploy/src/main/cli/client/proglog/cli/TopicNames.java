@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -123,7 +124,10 @@ class TopicNames {
                             ? known.stream()
                             : words().stream().flatMap(word -> find(word, logs, all).stream());
             Map<String, List<LogInfo>> topics = new LinkedHashMap<>();
-            chosen.forEach(topic -> topics.put(topic, Partitions.in(all, topic)));
+            Map<String, List<LogInfo>> byTopic =
+                    all.getLogsList().stream()
+                            .collect(Collectors.groupingBy(log -> Topics.ofLog(log.getName())));
+            chosen.forEach(topic -> topics.put(topic, byTopic.getOrDefault(topic, List.of())));
             return topics;
         }
 

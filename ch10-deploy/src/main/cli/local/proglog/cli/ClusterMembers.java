@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import proglog.grpc.ServerLimits;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
@@ -26,7 +27,10 @@ record ClusterMembers(List<Server> voters, ListLogsResponse logs) {
     static ClusterMembers ask(ClusterDirectory directory, ClusterPlan plan, LocalNode node)
             throws IOException {
         try (MutualTls tls = MutualTls.openClient(TlsFiles.in(directory.certificates(), "root"))) {
-            ManagedChannel channel = Grpc.newChannelBuilder(node.address(), tls.client()).build();
+            ManagedChannel channel =
+                    Grpc.newChannelBuilder(node.address(), tls.client())
+                            .maxInboundMessageSize(ServerLimits.standard().messageBytes())
+                            .build();
             try {
                 return new ClusterMembers(
                         LogGrpc.newBlockingStub(channel)
