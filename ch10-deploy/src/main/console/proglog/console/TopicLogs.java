@@ -33,6 +33,7 @@ record TopicLogs(NamedLogs logs, List<String> names) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
     private static final int CALLS_AT_ONCE = 64;
+    private static final int MAX_CONFIRMED = 256;
 
     /// Only a current catalogue can say that a topic does not exist.
     static TopicLogs of(NamedLogs logs, String topic) {
@@ -89,8 +90,12 @@ record TopicLogs(NamedLogs logs, List<String> names) {
     }
 
     /// The logs of `partitions` with all acknowledged records, or, where no leader confirms that
-    /// within a second, with the records that the replica has.
+    /// within a second, with the records that the replica has. A confirmation wakes an idle
+    /// partition, so a search of very many asks for none.
     Map<Integer, Optional<CommitLog>> readers(List<Integer> partitions) {
+        if (partitions.size() > MAX_CONFIRMED) {
+            return each(partitions, this::reader);
+        }
         Deadline deadline = Deadline.after(CATCH_UP);
         return each(partitions, partition -> caughtUp(reader(partition), deadline));
     }

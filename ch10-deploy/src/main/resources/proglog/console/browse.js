@@ -110,7 +110,7 @@ export function recordsTab(view, topic) {
       records = page.records;
       fill(records);
       text(status, outcome(page, count));
-      text(notice, unavailable.size ? `Records may be missing, because these partitions could not be read: ${[...unavailable].join(', ')}.` : '');
+      text(notice, unavailable.size ? `Records may be missing, because these partitions could not be read: ${[...unavailable].slice(0, 20).join(', ')}${unavailable.size > 20 ? ` and ${unavailable.size - 20} more` : ''}.` : '');
       stop.hidden = !page.cursor || records.length >= count || --requestsLeft <= 0;
     } while (!stop.hidden);
     for (const one of older) Object.assign(one, { hidden: !page.cursor, href: changed({ cursor: page.cursor, live: '' }) });

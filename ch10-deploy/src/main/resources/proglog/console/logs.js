@@ -1,9 +1,9 @@
 // The list of partitions, and the last records of the chosen one.
 import { $, ask, chosen, make, report, route, row, showsNodes, size, text, whole } from './page.js';
 import { isHeld, item } from './records.js';
-import { go, url } from './view.js';
+import { go, url, usualPause } from './view.js';
 
-const PAUSE = 2000; // milliseconds between two looks at the logs
+const LISTED = 100;
 
 let logs = [];
 let isKnown = false; // whether the last response had the list
@@ -30,14 +30,18 @@ function replicas(log) {
 }
 
 function draw() {
-  const key = chosen + JSON.stringify(logs);
+  const matching = logs.filter((log) => log.name.toLowerCase().includes($('logs-filter').value.trim().toLowerCase()));
+  const listed = matching.filter((log, i) => i < LISTED || log.name === chosen);
+  $('logs-tools').hidden = logs.length <= LISTED && !$('logs-filter').value;
+  text($('logs-count'), `${whole.format(listed.length)} of ${whole.format(logs.length)}`);
+  const key = chosen + logs.length + JSON.stringify(listed);
   if (key === drawn) return;
   drawn = key;
   const focused = document.activeElement.dataset.log;
   $('node-partitions').hidden = logs.length === 0;
   $('logs').tBodies[0].replaceChildren(
     line('', '', 'on every node', '', ''),
-    ...logs.map((log) =>
+    ...listed.map((log) =>
       line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), whole.format(log.next - log.first), size(log.bytes)),
     ),
   );
@@ -69,14 +73,17 @@ function look() {
 }
 
 async function watch() {
+  const begun = performance.now();
   if (showsNodes()) await look();
-  setTimeout(watch, PAUSE);
+  setTimeout(watch, usualPause(performance.now() - begun));
 }
 
 $('logs').addEventListener('click', (event) => {
   const button = event.target.closest('tr')?.querySelector('button');
   if (button) go(url(['nodes'], { log: button.dataset.log }));
 });
+
+$('logs-filter').addEventListener('input', draw);
 
 document.addEventListener('nodes-view', () => {
   draw();

@@ -1,6 +1,6 @@
-// Tables that can be filtered and sorted. The URL holds the filter and the order.
-import { make, text } from './page.js';
-import { amount, box, element, remember, update } from './view.js';
+// Tables that can be filtered and sorted. The URL holds the filter and the order. Long ones have pages.
+import { make, text, whole } from './page.js';
+import { amount, box, button, element, remember, update } from './view.js';
 
 /**
  * @typedef {object} Column
@@ -10,6 +10,7 @@ import { amount, box, element, remember, update } from './view.js';
  * @property {string} [className]
  */
 
+const PAGE = 100; // rows
 const collator = new Intl.Collator('en', { numeric: true });
 
 /** A column for the number in `field`. @type {(name: string, field: string, cell?: Column['cell']) => Column} */
@@ -43,9 +44,19 @@ export function table({ root, query }, { id, columns, empty, title, filter, sort
   const heads = [...frame.querySelectorAll('th')];
   const input = element('input', { type: 'search', name: 'filter', placeholder: filter, ariaLabel: filter });
   const note = make('p', 'empty');
-  const card = element('section', { className: 'card', hidden: true }, box('tools', title ? make('h3', '', title) : '', filter ? input : ''), frame, note);
+  const range = make('span', 'quiet');
+  /** @type {(words: string, pages: number) => HTMLElement} */
+  const turn = (words, pages) =>
+    button(words, () => {
+      page += pages;
+      draw();
+    });
+  const [previous, next] = [turn('Previous', -1), turn('Next', 1)];
+  const pager = box('pages', range, previous, next);
+  const card = element('section', { className: 'card', hidden: true }, box('tools', title ? make('h3', '', title) : '', filter ? input : '', pager), frame, note);
   let order = query.get(sortParameter) ?? ''; // a column's name, after a minus if it descends
   let items = [];
+  let page = 0;
 
   /** @returns {void} */
   function draw() {
@@ -56,7 +67,14 @@ export function table({ root, query }, { id, columns, empty, title, filter, sort
     const sign = order.startsWith('-') ? -1 : 1;
     if (by) shown.sort((a, b) => sign * (by.className === 'number' ? by.value(a) - by.value(b) : collator.compare(by.value(a), by.value(b))));
     heads.forEach((head, i) => (head.ariaSort = columns[i] !== by ? null : sign < 0 ? 'descending' : 'ascending'));
-    fill(shown);
+    page = Math.max(0, Math.min(page, Math.ceil(shown.length / PAGE) - 1));
+    const end = Math.min(shown.length, (page + 1) * PAGE);
+    fill(shown.slice(page * PAGE, end));
+    pager.hidden = shown.length <= PAGE;
+    pager.parentElement.hidden = pager.hidden && !title && !filter;
+    previous.disabled = page === 0;
+    next.disabled = end === shown.length;
+    text(range, `${whole.format(page * PAGE + 1)} to ${whole.format(end)} of ${whole.format(shown.length)}`);
     text(note, shown.length ? '' : items.length ? 'Nothing matches the filter.' : empty);
   }
 
@@ -66,6 +84,7 @@ export function table({ root, query }, { id, columns, empty, title, filter, sort
     const onclick = () => {
       order = order === first ? second : first;
       remember({ [sortParameter]: order });
+      page = 0;
       draw();
     };
     if (value) heads[i].replaceChildren(element('button', { type: 'button', onclick }, name));
@@ -73,6 +92,7 @@ export function table({ root, query }, { id, columns, empty, title, filter, sort
   input.value = (filter && query.get('filter')) || '';
   input.oninput = () => {
     remember({ filter: input.value });
+    page = 0;
     draw();
   };
   root.append(card);

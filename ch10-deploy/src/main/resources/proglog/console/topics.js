@@ -120,7 +120,7 @@ function partitionsTab(view, topic) {
     columns: [
       numbers('partition', 'number', (one) => link(url(['topics', topic.name], { partition: one.number }), String(one.number))),
       { name: 'leader', value: (one) => one.leader, cell: (one) => one.leader || badge('none', 'bad') },
-      { name: 'replicas', cell: (one) => box('badges', ...one.replicas.map(replica)) },
+      { name: 'replicas', value: (one) => one.replicas.map(({ node, note }) => (note ? `! ${node}` : node)).sort().join(' '), cell: (one) => box('badges', ...one.replicas.map(replica)) },
       numbers('start offset', 'first'),
       numbers('last stable offset', 'stable'),
       numbers('end offset', 'next'),

@@ -14,7 +14,11 @@ import { ask, make, sentence, text, whole } from './page.js';
  */
 
 const PAUSE = 2000; // milliseconds between two refreshes
+const MAX_PAUSE = 6000; // a rate needs two refreshes within ten seconds
 const TIMEOUT = 15000; // milliseconds for a refresh; a node that hangs would otherwise stop all later ones
+
+/** Many partitions make a refresh slow, which then must not keep the nodes busy. @type {Pause} */
+export const usualPause = (took) => Math.min(MAX_PAUSE, Math.max(PAUSE, 20 * took));
 
 /** @type {(path: (string | number)[], query?: Parameters) => string} */
 export function url(path, query = {}) {
@@ -120,7 +124,7 @@ export function warnings(root) {
 export const get = async (path, signal) => (await ask(path, { signal })).json();
 
 /** Calls `work` now, and again while the view is open and visible. @type {(signal: AbortSignal, work: () => Promise<unknown>, pause?: Pause) => Promise<void>} */
-export async function repeat(signal, work, pause = () => PAUSE) {
+export async function repeat(signal, work, pause = usualPause) {
   for (let isFirst = true; !signal.aborted; isFirst = false) {
     const begun = performance.now();
     if (isFirst || document.visibilityState === 'visible') await work();
