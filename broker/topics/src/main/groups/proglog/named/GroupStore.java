@@ -8,7 +8,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +49,8 @@ public final class GroupStore {
 
     static final String STABLE = "Stable";
     static final String CONSUMER = "consumer";
+    private static final Comparator<Map.Entry<String, Long>> BY_POSITION =
+            Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey());
     private static final int PAGE_BYTES = 256 << 10;
 
     private final Consensus<?> raft;
@@ -166,6 +171,31 @@ public final class GroupStore {
                     }
                 });
         return positions;
+    }
+
+    /// The `most` lowest positions in each of `partitions`, by its id. This decodes each group
+    /// once, and not once for each of its partitions.
+    Map<Long, Map<String, Long>> lowestPositions(Collection<LogState> partitions, int most) {
+        Map<Long, LogState> byId = new HashMap<>();
+        partitions.forEach(partition -> byId.put(partition.getId(), partition));
+        Map<Long, Map<String, Long>> all = new HashMap<>();
+        groups().forEach((name, group) -> {
+            String consumer = PREFIX + name;
+            group.getCommitsMap()
+                    .forEach((id, commit) -> {
+                        LogState partition = byId.get(id);
+                        if (partition != null && commit.getOffset() >= 0) {
+                            Map<String, Long> lowest =
+                                    all.computeIfAbsent(id, _ -> new TreeMap<>());
+                            lowest.put(consumer, History.of(partition).current(commit).getOffset());
+                            if (lowest.size() > most) {
+                                lowest.remove(
+                                        Collections.max(lowest.entrySet(), BY_POSITION).getKey());
+                            }
+                        }
+                    });
+        });
+        return all;
     }
 
     /// Sets the position of a group that has no members, if this node leads.

@@ -177,11 +177,14 @@ final class PartitionMetrics {
         }
         boolean showsAll = !areMany(routes);
         List<?> cluster = PartitionActivity.cluster(node.reports());
-        Optional<GroupStore> groups = topics.ledGroups();
+        Map<Long, Map<String, Long>> groups =
+                topics.ledGroups()
+                        .map(store -> store.lowestPositions(partitions, MAX_CONSUMERS))
+                        .orElse(Map.of());
         Idle idle = new Idle();
         for (LogState partition : partitions) {
             boolean isShown = measure(partition, cluster, showsAll, idle);
-            groups.ifPresent(store -> measureGroups(partition, store, isShown));
+            measureGroups(partition, groups.getOrDefault(partition.getId(), Map.of()), isShown);
         }
         if (!showsAll) {
             leading.record(idle.leading, IDLE);
@@ -214,8 +217,7 @@ final class PartitionMetrics {
     }
 
     // Uses the reports, and so excludes what retention has deleted.
-    private void measureGroups(LogState partition, GroupStore groups, boolean isShown) {
-        Map<String, Long> positions = groups.positions(partition);
+    private void measureGroups(LogState partition, Map<String, Long> positions, boolean isShown) {
         if (positions.isEmpty()) {
             return;
         }
