@@ -1,5 +1,6 @@
 package proglog.named;
 
+import com.google.common.base.Suppliers;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
@@ -8,11 +9,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.CorruptLogException;
@@ -49,7 +52,8 @@ final class Replica implements AutoCloseable {
     private final Cleaner cleaner;
     private final ReplicaRest rest;
     private final Parts parts;
-    private final Map<Values, Map<String, ServerMethodDefinition<?, ?>>> methods = new HashMap<>();
+    private final Map<Values, Supplier<Map<String, ServerMethodDefinition<?, ?>>>> methods =
+            new EnumMap<>(Values.class);
     private Deadline nextEntry = Deadline.after(Duration.ZERO); // by the reconciler's thread
     private volatile LogState
             configured; // whose retention the engine has; by the reconciler's thread
@@ -157,21 +161,26 @@ final class Replica implements AutoCloseable {
     private void serve(Values values, PositionsService positions, PeerNetwork group) {
         CommitLog records = log.forClients(new EnvelopedLog(partition, values));
         CommitLog committed = new CommittedLog(records, partition);
-        Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
-        for (BindableService service :
-                List.<BindableService>of(
+        List<BindableService> services =
+                List.of(
                         new ReplicaService(partition, values),
                         () -> guarded(records, false),
                         () -> IsolationServices.committed(guarded(committed, true)),
                         new IsolationServices(partition.transactions()),
-                        positions)) {
-            group.serve(service);
+                        positions);
+        services.forEach(group::serve);
+        methods.put(values, Suppliers.memoize(() -> bind(services))); // most replicas get no call
+    }
+
+    private static Map<String, ServerMethodDefinition<?, ?>> bind(List<BindableService> services) {
+        Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
+        for (BindableService service : services) {
             service.bindService()
                     .getMethods()
                     .forEach(method ->
                             byName.put(method.getMethodDescriptor().getFullMethodName(), method));
         }
-        methods.put(values, byName);
+        return byName;
     }
 
     private ServerServiceDefinition guarded(CommitLog records, boolean hasGaps) {
@@ -181,7 +190,7 @@ final class Replica implements AutoCloseable {
 
     /// What serves the method with this full name.
     ServerMethodDefinition<?, ?> method(String name, Values values) {
-        return Objects.requireNonNull(methods.getOrDefault(values, Map.of()).get(name));
+        return Objects.requireNonNull(methods.getOrDefault(values, Map::of).get().get(name));
     }
 
     /// Whether it is a replica of this generation of `partition`.

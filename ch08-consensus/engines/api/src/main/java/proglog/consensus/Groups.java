@@ -1,9 +1,12 @@
 package proglog.consensus;
 
+import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,9 +22,32 @@ final class Groups extends HandlerRegistry {
     /// Stands for the cluster's own group.
     static final String NONE = "";
 
-    private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
+    private final Map<String, Services> services = new ConcurrentHashMap<>(); // by group
     private final Map<String, Function<PeerLink, PeerLink.Receiver>> receivers =
             new ConcurrentHashMap<>();
+
+    // They are bound at the first call, which most of a node's groups never get.
+    private static final class Services {
+
+        private final List<BindableService> unbound = new ArrayList<>(); // guarded by this
+        private final Map<String, ServerMethodDefinition<?, ?>> methods =
+                new HashMap<>(); // the same
+
+        synchronized void add(BindableService service) {
+            unbound.add(service);
+        }
+
+        synchronized @Nullable ServerMethodDefinition<?, ?> find(String method) {
+            while (!unbound.isEmpty()) {
+                unbound.removeFirst()
+                        .bindService()
+                        .getMethods()
+                        .forEach(one ->
+                                methods.put(one.getMethodDescriptor().getFullMethodName(), one));
+            }
+            return methods.get(method);
+        }
+    }
 
     static <Q, A> MethodDescriptor<Q, A> inGroup(MethodDescriptor<Q, A> method, String group) {
         return group.equals(NONE)
@@ -33,9 +59,8 @@ final class Groups extends HandlerRegistry {
         return method.getFullMethodName() + "@" + group;
     }
 
-    void serve(String group, ServerServiceDefinition service) {
-        service.getMethods()
-                .forEach(one -> methods.put(name(one.getMethodDescriptor(), group), one));
+    void serve(String group, BindableService service) {
+        services.computeIfAbsent(group, _ -> new Services()).add(service);
     }
 
     void serveLinks(String group, Function<PeerLink, PeerLink.Receiver> served) {
@@ -49,12 +74,14 @@ final class Groups extends HandlerRegistry {
 
     void remove(String group) {
         receivers.remove(group);
-        methods.keySet().removeIf(name -> name.endsWith("@" + group));
+        services.remove(group);
     }
 
     @Override
     public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
             String method, @Nullable String authority) {
-        return methods.get(method);
+        int at = method.lastIndexOf('@');
+        Services served = at < 0 ? null : services.get(method.substring(at + 1));
+        return served == null ? null : served.find(method.substring(0, at));
     }
 }

@@ -125,7 +125,7 @@ public final class PeerNetwork implements AutoCloseable {
     /// Offers `service` to other nodes. Call this before [#start].
     public void serve(BindableService service) {
         if (isGroup()) {
-            groups.serve(group, service.bindService());
+            groups.serve(group, service);
         } else {
             services.serve(service);
         }

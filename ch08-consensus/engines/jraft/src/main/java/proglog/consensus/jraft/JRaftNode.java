@@ -177,6 +177,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         isStarted = true;
         mark.follow(quiescence());
         quiescence().require(this::isSettled);
+        beforeClosing(quiescence().onQuiescence(log::dropTail));
         var _ = log.failure().thenAccept(failure::fail);
         if (!isShared) { // the owner of shared groups calls all nodes anyway
             connections.start();

@@ -163,6 +163,17 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return readership;
     }
 
+    /// Frees the cached entries, unless the log is being changed.
+    void dropTail() {
+        if (changing.tryLock()) {
+            try {
+                newest.keepOnlyLastHeader();
+            } finally {
+                changing.unlock();
+            }
+        }
+    }
+
     TailCache tail() {
         return newest;
     }
@@ -405,6 +416,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
     @Override
     public void close() {
         retry.stop();
+        dropTail();
         stored.close();
         front().close();
         files.close();

@@ -30,6 +30,7 @@ final class PooledQueue implements WaitStrategy {
 
     private final Disruptor<?> disruptor;
     private final Sequencer sequencer;
+    private final SparseRing ring;
     private final Sequence handled;
     private final EventHandler<Object> handler;
     private final ExceptionHandler<Object> failures;
@@ -51,6 +52,7 @@ final class PooledQueue implements WaitStrategy {
         this.handler = (EventHandler<Object>) PrivateField.read(processor, "eventHandler");
         this.failures = (ExceptionHandler<Object>) PrivateField.read(processor, "exceptionHandler");
         this.former = (Thread) only(PrivateField.read(disruptor, "executor", "threads"));
+        this.ring = SparseRing.install(disruptor.getRingBuffer());
         this.pool = pool;
         this.beforeTurn = beforeTurn;
     }
@@ -90,8 +92,12 @@ final class PooledQueue implements WaitStrategy {
                                 READS_PERIOD,
                                 GroupThreads.UPKEEP,
                                 () -> reads.onApplied(applier.getLastAppliedIndex())));
+        Runnable stopDropping =
+                quiescence.onQuiescence(
+                        () -> queues.forEach(queue -> queue.ring.drop(queue.handled)));
         return () -> {
             stopTimer.run();
+            stopDropping.run();
             queues.forEach(queue -> queue.isStopped = true);
         };
     }

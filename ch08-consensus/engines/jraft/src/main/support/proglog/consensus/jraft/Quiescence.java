@@ -109,6 +109,12 @@ public final class Quiescence {
         return () -> end(start);
     }
 
+    /// Runs `release`, which must not wait, each time that the member becomes quiescent, until the
+    /// result is run. It may also run then.
+    Runnable onQuiescence(Runnable release) {
+        return whileAwake(() -> release);
+    }
+
     private synchronized void end(Supplier<Runnable> start) {
         Runnable end = activities.remove(start);
         if (end != null && !isQuiescent) {

@@ -1,6 +1,7 @@
 package proglog.consensus.jraft;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /// A cache of the last entries of the log: Raft reads the last one before each message, and most
@@ -12,6 +13,9 @@ final class TailCache {
     private static final int CAPACITY = 1024; // a power of two
     private static final long MAX_BYTES = 4 * 1024 * 1024;
     private static final long FEW_BYTES = 256 * 1024;
+    // Of all small caches in the process, of which there may be thousands.
+    private static final long MAX_SHARED_BYTES = Runtime.getRuntime().maxMemory() / 16;
+    private static final AtomicLong SHARED_BYTES = new AtomicLong();
 
     private final AtomicReferenceArray<Optional<RaftEntry>> slots =
             new AtomicReferenceArray<>(CAPACITY);
@@ -31,7 +35,15 @@ final class TailCache {
 
     /// From now on it holds a fraction of a MiB, even if the last entry does not fit.
     void shrink() {
+        clear(next);
         isSmall = true;
+    }
+
+    /// Evicts all entries. Each heartbeat needs the term of the last one.
+    void keepOnlyLastHeader() {
+        Optional<Oversized> last = header(next - 1).map(header -> new Oversized(next - 1, header));
+        clear(next);
+        oversized = last;
     }
 
     /// The entry at `index`, if it is cached.
@@ -51,7 +63,10 @@ final class TailCache {
 
     /// Adds the next entry, and evicts the oldest ones if the cache is full.
     void add(RaftEntry entry) {
-        long most = isSmall ? FEW_BYTES : MAX_BYTES;
+        long most =
+                isSmall
+                        ? Math.min(FEW_BYTES, bytes + MAX_SHARED_BYTES - SHARED_BYTES.get())
+                        : MAX_BYTES;
         if (isSmall && entry.value().length() > most) {
             clear(entry.index() + 1);
             oversized = Optional.of(new Oversized(entry.index(), entry.header()));
@@ -66,7 +81,7 @@ final class TailCache {
             first++;
         }
         slots.set(slot(next), Optional.of(entry));
-        bytes += entry.value().length();
+        count(entry.value().length());
         next++;
     }
 
@@ -81,10 +96,17 @@ final class TailCache {
     }
 
     private void evict(long index) {
-        bytes -=
-                slots.getAndSet(slot(index), Optional.empty())
+        count(
+                -slots.getAndSet(slot(index), Optional.empty())
                         .map(entry -> entry.value().length())
-                        .orElse(0);
+                        .orElse(0));
+    }
+
+    private void count(int added) {
+        bytes += added;
+        if (isSmall) {
+            SHARED_BYTES.addAndGet(added);
+        }
     }
 
     private static int slot(long index) {
