@@ -7,7 +7,7 @@
 /// clients, with the choices of [Placement].
 ///
 /// Everything else makes the cluster match the catalogue. On each node one thread, the
-/// [Reconciler], checks all partitions twice a second. A [ReplicaLifecycle] opens, closes and
+/// [Reconciler], checks the partitions on its [Agenda]. A [ReplicaLifecycle] opens, closes and
 /// deletes this node's files of one partition; a [Replica] is chapter 8's `ReplicatedLog` on a
 /// group of the node's network. The [VoterController] of the leader adds and removes voters.
 ///
@@ -21,9 +21,10 @@
 ///   restored, recovered ─▶ SEED ─ made the only voter ──────────────────────▶ VOTER
 /// ```
 ///
-/// Heartbeats of many groups would keep an idle node busy, so they are rare. Instead each node asks
-/// every other node for a report ([NodeStatuses]), and a replica begins an election when a majority
-/// of the replicas reports that the leader is gone.
+/// Heartbeats of many groups would keep an idle node busy, so they are rare, and an idle partition
+/// has none ([Rest]). Instead each node asks every other node what has changed ([NodeStatuses]),
+/// and a replica begins an election when a majority of the replicas reports that the leader is
+/// gone. [Lanes] limit how many such steps run at once.
 ///
 /// A replica uses its [CatchUp] to decide whether it keeps up, and reports that. [ReplicaSet]
 /// derives the ISR from the reports, and [Readiness] derives the node's health check.
