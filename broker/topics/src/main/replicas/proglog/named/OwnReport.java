@@ -3,6 +3,7 @@ package proglog.named;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +21,7 @@ final class OwnReport {
     private final ReplicaContext node;
     private final Map<Long, ReplicaLifecycle> replicas;
     private final Map<Long, String> groups = new ConcurrentHashMap<>(); // under which they report
-    private final Map<Long, CopyReport> announced = new HashMap<>(); // by the reconciler's thread
+    private final Map<Long, CopyReport> seen = new HashMap<>(); // by the reconciler's thread
     private final ReportJournal brief = new ReportJournal();
     private final ReportJournal detailed = new ReportJournal();
     private final Set<Long> staleDetails = ConcurrentHashMap.newKeySet();
@@ -44,24 +45,25 @@ final class OwnReport {
         }
         if (group.isEmpty()) {
             staleDetails.remove(id);
-            announced.remove(id);
+            seen.remove(id);
             return isGone;
         }
         staleDetails.add(id);
         refresh(brief, id, false);
-        CopyReport state = withoutProgress(brief.get(group.get()));
-        return !state.equals(announced.put(id, state)) || isGone;
+        CopyReport now = brief.get(group.get());
+        return isNews(
+                        Objects.requireNonNullElse(
+                                seen.put(id, now), CopyReport.getDefaultInstance()),
+                        now)
+                || isGone;
     }
 
-    // Offsets change with each append, and nothing waits for a partition to become quiescent.
-    private static CopyReport withoutProgress(CopyReport report) {
-        return report.toBuilder()
-                .clearNext()
-                .clearLastIndex()
-                .clearCommittedEnd()
-                .clearIsQuiescent()
-                .clearUrgency()
-                .build();
+    // Elections and clients wait for these changes. The next poll brings the others.
+    private static boolean isNews(CopyReport before, CopyReport now) {
+        return before.getIsOpen() != now.getIsOpen()
+                || before.getLeads() != now.getLeads()
+                || !before.getProblem().equals(now.getProblem())
+                || (now.getIsOrphaned() && !before.getIsOrphaned());
     }
 
     private void refresh(ReportJournal journal, long id, boolean isDetailed) {

@@ -110,10 +110,9 @@ final class Reconciler {
             node.lanes().advance();
         }
         Agenda.Due due = agenda.take();
-        CatalogueState before = all;
         Set<Long> ids = changes(due);
         ids.addAll(isTick ? agenda.awake() : isElectionTick ? inLine : Set.of());
-        boolean isNews = all.getPlacement() != before.getPlacement();
+        boolean isNews = false;
         for (long id : ids) {
             isNews |= look(id);
         }

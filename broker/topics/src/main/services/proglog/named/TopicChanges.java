@@ -25,6 +25,7 @@ record TopicChanges(Routes routes) {
     private static final Logger logger = LoggerFactory.getLogger(TopicChanges.class);
     private static final Duration PROPAGATION = Duration.ofSeconds(1);
     private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final Duration REPORT_PERIOD = Duration.ofMillis(20);
     private static final Duration POLL_PERIOD = Duration.ofMillis(4);
 
     boolean arePossible() {
@@ -138,10 +139,12 @@ record TopicChanges(Routes routes) {
         var _ =
                 deadline.atMost(PROPAGATION)
                         .poll(
-                                POLL_PERIOD,
-                                () ->
-                                        routes.node().reports().fresh().stream()
-                                                .allMatch(report -> report.getPlacement() >= own));
+                                REPORT_PERIOD,
+                                () -> {
+                                    routes.node().reports().poll();
+                                    return routes.node().reports().fresh().stream()
+                                            .allMatch(report -> report.getPlacement() >= own);
+                                });
     }
 
     /// A partition with the retention of this node's settings.
