@@ -61,6 +61,6 @@ record Plan(int partitions, int busy, Duration window, boolean isQuick) {
 
     /// The limit of each wait for the cluster.
     Duration patience() {
-        return Duration.ofSeconds((isQuick ? 60 : 120) + partitions / 40);
+        return Duration.ofSeconds((isQuick ? 60 : 120) + partitions / 10);
     }
 }
