@@ -12,7 +12,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
-import net.jpountz.lz4.LZ4FrameInputStream;
 import org.xerial.snappy.SnappyError;
 import proglog.Bytes;
 import proglog.grpc.RejectedException;
@@ -37,11 +36,11 @@ final class KafkaRecordReader implements AutoCloseable {
     private static final int LENGTH_BYTES = 5;
     private static final int CHUNK_BYTES = 32 << 10;
     private static final int BOMB_BYTES = 1 << 20;
-    private static final int LZ4_MAGIC = 0x04224D18;
 
     private final KafkaHeader header;
     private final long limit;
     private final InputStream rest;
+    private Optional<ByteBuffer> borrowed = Optional.empty(); // until it is closed
     private ByteBuffer window; // decompressed, and positioned after the current record
     private boolean isDrained;
     private boolean hasOnlyKeyed = true;
@@ -57,11 +56,12 @@ final class KafkaRecordReader implements AutoCloseable {
         ByteBuffer body = batch.slice().position(KafkaHeader.BYTES).slice();
         try {
             this.isDrained = header.codec() == 0;
-            this.window = isDrained ? body : ByteBuffer.allocate(CHUNK_BYTES).limit(0);
             this.rest =
                     isDrained
                             ? InputStream.nullInputStream()
                             : decompressed(header.codec(), body, limit);
+            this.borrowed = isDrained ? Optional.empty() : Optional.of(Windows.borrow());
+            this.window = borrowed.orElse(body);
         } catch (IOException | RuntimeException | LinkageError failure) {
             throw unreadable(failure);
         }
@@ -73,12 +73,7 @@ final class KafkaRecordReader implements AutoCloseable {
         return switch (codec) {
             case 1 -> new GZIPInputStream(in, CHUNK_BYTES);
             case 2 -> new SnappyBlocks(body, limit);
-            case 3 -> {
-                if (body.getInt(0) != LZ4_MAGIC) { // consumers read one frame, and skip none
-                    throw new IOException("no frame of LZ4");
-                }
-                yield new LZ4FrameInputStream(in, true);
-            }
+            case 3 -> new Lz4Blocks(body);
             case 4 -> new ZstdInputStreamNoFinalizer(in, RecyclingBufferPool.INSTANCE);
             default -> throw new IOException("an unknown codec");
         };
@@ -147,11 +142,14 @@ final class KafkaRecordReader implements AutoCloseable {
         window =
                 bytes <= window.capacity()
                         ? window.compact()
-                        : ByteBuffer.allocate(bytes + CHUNK_BYTES).put(window);
+                        : ByteBuffer.allocate(bytes + Windows.BYTES).put(window);
         try {
-            int count = rest.readNBytes(window.array(), window.position(), window.remaining());
-            isDrained = count < window.remaining();
-            window.position(window.position() + count).flip();
+            while (window.position() < bytes && !isDrained) {
+                int count = rest.read(window.array(), window.position(), window.remaining());
+                isDrained = count < 0;
+                window.position(window.position() + Math.max(0, count));
+            }
+            window.flip();
         } catch (IOException | RuntimeException | SnappyError | LinkageError failure) {
             throw unreadable(failure);
         }
@@ -265,6 +263,8 @@ final class KafkaRecordReader implements AutoCloseable {
 
     @Override
     public void close() {
+        borrowed.ifPresent(Windows::release);
+        borrowed = Optional.empty();
         try {
             rest.close();
         } catch (IOException failure) {

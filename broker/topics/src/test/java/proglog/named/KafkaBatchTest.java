@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
+import net.jpountz.lz4.LZ4FrameOutputStream;
+import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
+import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -160,6 +166,59 @@ final class KafkaBatchTest {
         assertThat(stored(batch(CompressionType.SNAPPY, 3, block), false))
                 .map(Message::ofEnvelope)
                 .isEqualTo(MESSAGES);
+    }
+
+    private static byte[] lz4(byte[] records, BLOCKSIZE blocks) throws IOException {
+        ByteArrayOutputStream frame = new ByteArrayOutputStream();
+        try (var out =
+                new LZ4FrameOutputStream(
+                        frame,
+                        blocks,
+                        records.length,
+                        Bits.BLOCK_INDEPENDENCE,
+                        Bits.BLOCK_CHECKSUM,
+                        Bits.CONTENT_SIZE,
+                        Bits.CONTENT_CHECKSUM)) {
+            out.write(records);
+        }
+        return frame.toByteArray();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsLz4WithEveryOptionAndWithBlocksThatAreNotCompressed(BLOCKSIZE blocks)
+            throws IOException {
+        Random random = new Random(1);
+        List<byte[]> values = new ArrayList<>();
+        for (int bytes : new int[] {10, 70_000, 100_000, 300_000, 1, 200_000}) {
+            values.add(new byte[bytes]);
+            if (bytes != 300_000) {
+                random.nextBytes(values.getLast());
+            }
+        }
+        SimpleRecord[] records =
+                values.stream().map(one -> new SimpleRecord(0, one)).toArray(SimpleRecord[]::new);
+        byte[] frame = lz4(body(MemoryRecords.withRecords(Compression.NONE, records)), blocks);
+
+        assertThat(stored(batch(CompressionType.LZ4, values.size(), frame), false))
+                .map(envelope -> Message.ofEnvelope(envelope).value())
+                .isEqualTo(values.stream().map(Bytes::wrap).toList());
+    }
+
+    @Test
+    void rejectsAFrameOfLz4WithAnyWrongOrMissingByte() throws IOException {
+        byte[] record = body(MemoryRecords.withRecords(Compression.NONE, zeros(1, 100)));
+        byte[] frame = lz4(record, BLOCKSIZE.SIZE_64KB);
+        assertThat(stored(batch(CompressionType.LZ4, 1, frame), true)).hasSize(1);
+
+        for (int i = 0; i < frame.length; i++) {
+            byte[] changed = frame.clone();
+            changed[i] ^= 1;
+            for (byte[] wrong : List.of(changed, Arrays.copyOf(frame, i))) {
+                assertThatThrownBy(() -> stored(batch(CompressionType.LZ4, 1, wrong), true))
+                        .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
+            }
+        }
     }
 
     @ParameterizedTest
