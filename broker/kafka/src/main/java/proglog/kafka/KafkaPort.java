@@ -38,6 +38,10 @@ public final class KafkaPort implements AutoCloseable {
     private static final Logger logger = LoggerFactory.getLogger(KafkaPort.class);
     private static final Duration STOP = Duration.ofSeconds(1);
 
+    // The JDK's TLS takes a little less than Netty's pieces of 16 KiB. Netty would then copy each
+    // further piece of a response behind the rest of the last one.
+    private static final int TLS_RECORD_BYTES = 16_000;
+
     private final Parts parts = new Parts();
     private final LogThrottle log = new LogThrottle(logger::warn);
     private final ConnectionSlots slots =
@@ -183,8 +187,10 @@ public final class KafkaPort implements AutoCloseable {
         ChannelPipeline pipeline = channel.pipeline().addLast(apis.metrics());
         if (!config.isPlaintext()) {
             pipeline.addLast(security.orElseThrow().tls().acceptOperator(Limits.IDLE));
+            SslHandler tls = pipeline.get(SslHandler.class);
+            tls.setWrapDataSize(TLS_RECORD_BYTES);
             if (passwords.isEmpty()) { // otherwise a certificate is optional, but is verified
-                pipeline.get(SslHandler.class).engine().setNeedClientAuth(true);
+                tls.engine().setNeedClientAuth(true);
             }
         }
         Optional<Authorizer> rules =
