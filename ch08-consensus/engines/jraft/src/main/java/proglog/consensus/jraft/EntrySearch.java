@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import proglog.CorruptLogException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
@@ -22,12 +23,17 @@ final class EntrySearch {
 
     private static final int MAX_STARTS = 65_536;
     private static final int NEWEST = 8;
+    private static final int STOPS = 16;
 
     /// The first header of a segment. It is valid only in the epoch in which it was read.
     private record Start(long epoch, EntryHeader header) {}
 
+    /// An entry at which a reader may continue. It is only a hint.
+    private record Stop(long offset, long index) {}
+
     private final RaftLog log;
     private final Map<Long, Start> starts = new ConcurrentHashMap<>();
+    private volatile List<Stop> stops = List.of(); // the latest first; a race may lose one
 
     EntrySearch(RaftLog log) {
         this.log = log;
@@ -37,7 +43,34 @@ final class EntrySearch {
     /// [CorruptLogException] if that entry is corrupt.
     long indexOf(long offset) {
         return despiteRetention(() ->
-                amongNewest(offset).or(() -> byHeaders(offset)).orElseGet(() -> byEntries(offset)));
+                amongNewest(offset)
+                        .or(() -> amongStops(offset))
+                        .or(() -> byHeaders(offset))
+                        .orElseGet(() -> byEntries(offset)));
+    }
+
+    /// Notes that a reader has stopped after it read the entry at `index` from the disk. Its next
+    /// read will begin with that entry or the next one.
+    void noteStop(long index, EntryHeader header) {
+        Stream<Stop> latest =
+                Stream.of(
+                        new Stop(header.firstOffset(), index),
+                        new Stop(header.nextOffset(), index + 1));
+        stops = Stream.concat(latest, stops.stream()).limit(STOPS).toList();
+    }
+
+    // The log may have changed since, so the headers must confirm the stop.
+    private Optional<Long> amongStops(long offset) {
+        try {
+            return stops.stream()
+                    .filter(stop -> stop.offset() == offset)
+                    .findFirst()
+                    .map(Stop::index)
+                    .filter(index -> index >= log.firstIndex() && index < log.nextIndex())
+                    .filter(index -> has(index, offset));
+        } catch (CorruptLogException _) {
+            return Optional.empty();
+        }
     }
 
     // A consumer that keeps up asks for one of the last entries, which are in memory.

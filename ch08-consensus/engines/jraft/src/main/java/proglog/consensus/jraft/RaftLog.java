@@ -388,6 +388,10 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return search.firstOffset(index);
     }
 
+    EntrySearch search() {
+        return search;
+    }
+
     @Override
     public long indexOf(long offset) {
         return search.indexOf(offset);

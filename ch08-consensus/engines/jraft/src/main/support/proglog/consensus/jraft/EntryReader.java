@@ -16,6 +16,7 @@ final class EntryReader implements CommandLog.Entries {
     private final BiFunction<SegmentedLog, Long, LogCursor> cursors;
     private long index; // of the next entry
     private Optional<Place> place = Optional.empty();
+    private Optional<RaftEntry> lastFromDisk = Optional.empty();
 
     /// A cursor and its log, which may be replaced meanwhile.
     private record Place(SegmentedLog log, LogCursor cursor, long next) {}
@@ -41,6 +42,7 @@ final class EntryReader implements CommandLog.Entries {
             try {
                 RaftEntry entry = RaftEntry.decode(index, cursor.next().value());
                 place = Optional.of(new Place(log, cursor, index + 1));
+                lastFromDisk = Optional.of(entry);
                 return entry;
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -55,7 +57,7 @@ final class EntryReader implements CommandLog.Entries {
         if (fitting.isPresent()) {
             return fitting.get().cursor();
         }
-        close();
+        closeCursor();
         LogCursor cursor = cursors.apply(log, index);
         place =
                 Optional.of(
@@ -65,6 +67,12 @@ final class EntryReader implements CommandLog.Entries {
 
     @Override
     public void close() {
+        lastFromDisk.ifPresent(last -> entries.search().noteStop(last.index(), last.header()));
+        lastFromDisk = Optional.empty();
+        closeCursor();
+    }
+
+    private void closeCursor() {
         place.ifPresent(open -> open.cursor().close());
         place = Optional.empty();
     }

@@ -67,6 +67,23 @@ final class EntrySearchTest {
     }
 
     @Test
+    void aReaderContinuesWhereItStoppedUnlessTheLogHasChanged() {
+        log.tail().clear(log.nextIndex());
+        try (var reader = log.from(3)) {
+            assertThat(reader.next().firstOffset()).isEqualTo(4);
+        }
+        assertThat(log.indexOf(4)).isEqualTo(3);
+        assertThat(log.indexOf(6)).isEqualTo(4);
+
+        log.truncateSuffix(1);
+        assertThat(log.indexOf(6)).isEqualTo(log.nextIndex());
+        fill(5);
+        log.tail().clear(log.nextIndex());
+        assertThat(log.indexOf(4)).isEqualTo(1);
+        assertThat(log.indexOf(6)).isEqualTo(2);
+    }
+
+    @Test
     void rejectsADeletedOffsetWhoseEntryIsStillCached() {
         log.files().truncatePrefix(7);
 
