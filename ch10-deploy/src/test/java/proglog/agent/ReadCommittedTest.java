@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.cli.TestCommands;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
@@ -158,6 +159,34 @@ final class ReadCommittedTest {
         producer.commitTransaction();
         Background.until(() -> committed.offsets().next() == 6);
         assertThat(readToTheEnd()).containsExactly(5L);
+    }
+
+    @Test
+    void aClientKeepsItsPositionIfATrimDeletesOnlyAbortedRecordsAfterIt() throws Exception {
+        assertThat(readToTheEnd()).containsExactly(1L, 3L);
+        var _ = root.logs().trim(name, 5);
+        for (String node : NODES) {
+            String deleted = "/logs/%s/read_committed/records/3".formatted(name);
+            Background.until(() -> agents.admin(node, deleted).statusCode() != 200);
+        }
+
+        assertThat(readToTheEnd()).isEmpty();
+        assertThat(consume("--log")).doesNotContain("pen");
+        assertThat(consume("--topic")).doesNotContain("pen");
+        assertThat(committed.offsets()).isEqualTo(new OffsetRange(4, 4));
+        producer.commitTransaction();
+        Background.until(() -> committed.offsets().next() == 6);
+        assertThat(readToTheEnd()).containsExactly(5L);
+    }
+
+    private String consume(String option) {
+        return TestCommands.run(
+                agents.agent("a").rpcAddress(),
+                agents.certificates(),
+                "consume",
+                option + "=" + name,
+                "--name=audit",
+                "--isolation-level=read_committed");
     }
 
     private List<Long> readToTheEnd() throws InterruptedException {

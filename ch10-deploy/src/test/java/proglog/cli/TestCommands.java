@@ -2,12 +2,16 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import proglog.grpc.Terminal;
 
 /// The command line, for tests of other packages that have nodes of their own.
 public final class TestCommands {
@@ -21,12 +25,14 @@ public final class TestCommands {
         words.add("--certs=" + certificates);
         StringWriter printed = new StringWriter();
         PrintWriter out = new PrintWriter(printed, true);
+        var records = new ByteArrayOutputStream();
+        var terminal = new Terminal(InputStream.nullInputStream(), records);
         int exitCode =
-                Main.commandLine(CommandContext.system(), words)
+                Main.commandLine(new CommandContext(System.getenv(), terminal), words)
                         .setOut(out)
                         .setErr(out)
                         .execute(words.toArray(String[]::new));
         assertThat(exitCode).as(printed.toString()).isZero();
-        return printed.toString().replace(System.lineSeparator(), "\n");
+        return (records.toString(StandardCharsets.UTF_8) + printed).replace(System.lineSeparator(), "\n");
     }
 }

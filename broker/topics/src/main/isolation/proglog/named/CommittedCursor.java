@@ -32,9 +32,9 @@ final class CommittedCursor implements LogCursor {
     CommittedCursor(CommitLog log, Partition partition, long offset) {
         this.log = log;
         this.transactions = partition.transactions();
-        this.position = offset;
-        this.records = log.follow(offset);
-        this.recordsPosition = offset;
+        this.position = transactions.skipTrimmedAborts(offset);
+        this.records = log.follow(position);
+        this.recordsPosition = position;
         this.watch = partition.watch(this::wake);
     }
 

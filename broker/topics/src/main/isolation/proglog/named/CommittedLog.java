@@ -21,7 +21,8 @@ import proglog.OffsetRange;
 /// ```
 ///
 /// Aborted records are gaps, as after compaction. The view ends after its last record, and not at
-/// the last stable offset, so a client that reads up to the end waits for nothing.
+/// the last stable offset, so a client that reads up to the end waits for nothing. It begins in a
+/// gap if the last deleted records were aborted, so a client that stands there can go on.
 ///
 /// @param log all records of `partition`, in the form that the client wants
 record CommittedLog(CommitLog log, Partition partition) implements CommitLog {

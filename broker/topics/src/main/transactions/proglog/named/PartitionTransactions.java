@@ -91,18 +91,20 @@ public final class PartitionTransactions {
         return Math.clamp(stable, held.first(), held.next());
     }
 
-    /// What may be read from `offset` on. Fails with [OffsetOutOfRangeException] below a trim.
+    /// What may be read from `offset` on. Fails with [OffsetOutOfRangeException] if a trim has
+    /// deleted a record from there on that was not aborted.
     public Committed committedFrom(long offset) {
         long compacted = compactedEnd.getAsLong();
         return offset < compacted ? new Committed(compacted, List.of()) : uncompactedFrom(offset);
     }
 
     private synchronized Committed uncompactedFrom(long offset) {
-        if (offset < trimmed) {
+        long retained = skipTrimmedAborts(offset);
+        if (retained < trimmed) {
             throw new OffsetOutOfRangeException(
                     offset, new OffsetRange(trimmed, Math.max(trimmed, end)));
         }
-        if (offset < forgotten) {
+        if (retained < forgotten) {
             throw new LogUnavailableException("the replica is replacing its compacted records");
         }
         List<OffsetRange> ranges = aborted.from(offset, RANGES_OF_A_READ);
@@ -130,6 +132,16 @@ public final class PartitionTransactions {
         return aborted.at(offset).isPresent() ? Outcome.ABORTED : Outcome.COMMITTED;
     }
 
+    /// The first offset after the trims if they have deleted only aborted records from `offset` on,
+    /// or else `offset`.
+    synchronized long skipTrimmedAborts(long offset) {
+        return offset < trimmed && offset >= startOfAbortsBefore(trimmed) ? trimmed : offset;
+    }
+
+    private long startOfAbortsBefore(long offset) {
+        return aborted.at(offset - 1).map(OffsetRange::first).orElse(offset);
+    }
+
     synchronized boolean isTrimmed(long offset) {
         return offset < trimmed;
     }
@@ -138,10 +150,12 @@ public final class PartitionTransactions {
         return end >= held.next();
     }
 
-    /// The offsets `held`, up to the last committed record below the last stable offset.
+    /// The offsets `held`, up to the last committed record below the last stable offset. They begin
+    /// with the aborted records that a trim has deleted last, because a reader has lost nothing
+    /// there.
     synchronized OffsetRange readable(OffsetRange held) {
-        return new OffsetRange(
-                held.first(), Math.max(held.first(), cleanableEnd(stableOffset(held))));
+        long first = startOfAbortsBefore(held.first());
+        return new OffsetRange(first, Math.max(first, cleanableEnd(stableOffset(held))));
     }
 
     /// The offset after the last committed record, if aborted or undecided records follow it.
@@ -182,7 +196,7 @@ public final class PartitionTransactions {
     /// record before it is committed, because a compacted part ends with a record.
     synchronized long cleanableEnd(long wanted) {
         long limit = stable < end ? Math.min(wanted, stable) : wanted;
-        return aborted.at(limit - 1).map(OffsetRange::first).orElse(limit);
+        return startOfAbortsBefore(limit);
     }
 
     /// A copy of the aborted offsets.
@@ -265,7 +279,7 @@ public final class PartitionTransactions {
 
     private void forget(long offset) {
         forgotten = Math.max(forgotten, offset);
-        aborted.removeBelow(forgotten);
+        aborted.removeBelow(forgotten - 1); // a reader may stand before a run that ends there
     }
 
     /// Sees a batch that the log has applied.

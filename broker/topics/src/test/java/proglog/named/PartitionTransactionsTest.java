@@ -174,6 +174,28 @@ final class PartitionTransactionsTest {
     }
 
     @Test
+    void aTrimOfAbortedRecordsTakesNothingFromAReaderBeforeThem() throws IOException {
+        appendPlain();
+        append(A, A);
+        partition.trim(3);
+        append(A);
+        partition.trim(4);
+        partition.restore(partition.snapshot());
+
+        assertThat(partition.readable(new OffsetRange(4, 4))).isEqualTo(new OffsetRange(1, 1));
+        assertThat(partition.committedFrom(1).abortedAt(1)).contains(new OffsetRange(1, 4));
+        assertThatThrownBy(() -> partition.committedFrom(0))
+                .isInstanceOf(OffsetOutOfRangeException.class);
+
+        appendPlain();
+        assertThat(partition.readable(new OffsetRange(4, 5))).isEqualTo(new OffsetRange(1, 5));
+        partition.trim(5);
+        assertThat(aborted()).isEmpty();
+        assertThatThrownBy(() -> partition.committedFrom(1))
+                .isInstanceOf(OffsetOutOfRangeException.class);
+    }
+
+    @Test
     void compactionEndsAfterACommittedRecord() {
         appendPlain();
         append(A);

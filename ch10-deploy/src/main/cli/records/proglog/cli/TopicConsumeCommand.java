@@ -105,11 +105,13 @@ final class TopicConsumeCommand extends ConsumeCommand {
         try (ClusterConnection cluster = server.cluster();
                 ClusterConnection view = view(cluster);
                 Consumer consumer = view.client().consumer(saved)) {
-            OffsetRange there = cluster.offsets(); // later than the position, which cannot be ahead
+            OffsetRange readable = view.offsets();
+            // The end is later than the position, which cannot be ahead.
+            OffsetRange there = new OffsetRange(readable.first(), cluster.offsets().next());
             if (!LostPositionException.isInside(consumer.position(), there)) {
                 throw new OffsetOutOfRangeException(consumer.position(), there);
             }
-            options.print(consumer, consumer.position(), view.offsets(), out, consumer::save);
+            options.print(consumer, consumer.position(), readable, out, consumer::save);
         } catch (OffsetOutOfRangeException outside) {
             throw LostPositionException.saved(server.log(), saved, outside);
         }

@@ -48,14 +48,14 @@ final class TopicPrinter {
                 name.isPresent()
                         ? view.consumer(name.get())
                         : view.consumer(starts(readsCommitted))) {
-            requireReadable(consumer.positions());
+            requireReadable(view, consumer.positions());
             if (!options.follows()) {
                 consumer.stopAtEnd();
             }
             try {
                 copy(consumer, output);
             } catch (OffsetOutOfRangeException overtaken) {
-                requireReadable(consumer.positions()); // names the partition
+                requireReadable(view, consumer.positions()); // names the partition
                 throw overtaken;
             } finally {
                 output.flush();
@@ -87,12 +87,16 @@ final class TopicPrinter {
         return starts;
     }
 
-    private void requireReadable(List<Long> positions) {
+    private void requireReadable(Topic view, List<Long> positions) {
         List<SelectedLog> logs = SelectedLog.partitions(topic, cluster);
         for (int partition = 0; partition < positions.size(); partition++) {
             SelectedLog log = logs.get(partition);
             long position = positions.get(partition);
             OffsetRange there = log.offsets();
+            if (position < there.first()) { // a committed reader does not miss aborted records
+                long first = view.partitions().get(partition).offsets().first();
+                there = new OffsetRange(Math.min(first, there.next()), there.next());
+            }
             if (position < there.first() || (name.isPresent() && position > there.next())) {
                 var outside = new OffsetOutOfRangeException(position, there);
                 throw name.isPresent()
