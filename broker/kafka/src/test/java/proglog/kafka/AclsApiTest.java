@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import proglog.named.ClusterAcl;
@@ -69,6 +70,26 @@ final class AclsApiTest {
                         "ALLOW READ TOPIC LITERAL *",
                         "ALLOW WRITE TOPIC LITERAL a*b*",
                         "DENY DELETE GROUP PREFIXED shop-");
+    }
+
+    @Test
+    void showsThatOnlyTheManagerOfAllGroupsHasAllTransactionalIds() {
+        assertThat(onTransactions(allow("groups/*", Action.MANAGE)))
+                .containsExactly("User:eve ALLOW WRITE *");
+        assertThat(onTransactions(allow("groups/shop-*", Action.MANAGE))).isEmpty();
+        assertThat(onTransactions(allow("groups/*", Action.CONSUME))).isEmpty();
+    }
+
+    private static Stream<String> onTransactions(AclEntry entry) {
+        return AclsApi.ofFile(ClusterAcl.of(caller(entry).rules().orElseThrow()))
+                .filter(one -> one.pattern().resourceType() == ResourceType.TRANSACTIONAL_ID)
+                .map(one ->
+                        "%s %s %s %s"
+                                .formatted(
+                                        one.entry().principal(),
+                                        one.entry().permissionType(),
+                                        one.entry().operation(),
+                                        one.pattern().name()));
     }
 
     @Test

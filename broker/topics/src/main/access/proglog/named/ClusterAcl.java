@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
@@ -78,9 +79,8 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 && !(own.isEmpty() ? all : own).stream().allMatch(isDenied)) {
             return true;
         }
-        // The partition of all groups stores the transactional ids, too.
         if (resource == Resource.RESOURCE_TRANSACTIONAL_ID
-                && file.permits(subject, GROUPS + "*", Action.MANAGE)
+                && hasAllTransactions(subject)
                 && all.stream().noneMatch(isDenied)) {
             return true;
         }
@@ -88,6 +88,11 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 operation == OPERATION_DESCRIBE || operation == OPERATION_DESCRIBE_CONFIGS;
         return (describes ? all : own)
                 .stream().anyMatch(one -> file.permits(subject, one.object(name), one.action()));
+    }
+
+    // The partition of all groups stores the transactional ids, too.
+    private boolean hasAllTransactions(Subject subject) {
+        return file.permits(subject, GROUPS + "*", Action.MANAGE);
     }
 
     /// Whether `subject` may see the transactional id `id`, as on Kafka's port.
@@ -108,10 +113,18 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         return file.denies(subject, object, action);
     }
 
-    /// The entries of the file.
+    /// The entries of the file, and those that they imply.
     @Override
     public List<AclEntry> entries() {
-        return file.entries();
+        List<AclEntry> written = file.entries();
+        Stream<AclEntry> implied =
+                written.stream()
+                        .filter(one -> one.isAllowed() && one.action() == Action.MANAGE)
+                        .filter(one -> one.object().startsWith(GROUPS))
+                        .map(AclEntry::subject)
+                        .filter(this::hasAllTransactions)
+                        .map(one -> new AclEntry(one, TRANSACTIONS + "*", Action.PRODUCE, true));
+        return Stream.concat(written.stream(), implied).distinct().toList();
     }
 
     // Both numbers only grow.
