@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.Bytes;
+import proglog.loadbalance.Proglog;
+import proglog.named.v1.AccessGrpc;
+import proglog.named.v1.ChangeRulesRequest;
+import proglog.named.v1.ChangeUserRequest;
+import proglog.named.v1.RuleLine;
 
 /// Recovers the remaining node of a cluster of three.
 @Tag("cluster")
@@ -33,8 +41,11 @@ final class RecoverTest {
     }
 
     @Test
-    void theRemainingNodeKeepsItsRecords() throws IOException {
-        loseTwo();
+    void theRemainingNodeKeepsItsRecordsUsersAndRules() throws Exception {
+        TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+        agents.startThree();
+        storeAUserWithARule();
+        loseTwoAfterAppends();
         Restore files = new Restore(agents.config("c"));
 
         assertThat(files.comparison())
@@ -51,6 +62,25 @@ final class RecoverTest {
         assertThat(alone.log().nodes()).hasSize(1);
         assertThat(agents.append(alone, "more")).isEqualTo(RECORDS);
         assertThat(alone.log().read(RECORDS - 1).value()).isEqualTo(Bytes.utf8("record 49"));
+        Background.until(() -> agents.isReady("c"));
+        try (Admin shop = Admin.create(kafka.withPassword("SCRAM-SHA-512", "shop", "pencil"))) {
+            assertThat(shop.describeAcls(AclBindingFilter.ANY).values().get())
+                    .anyMatch(binding -> binding.entry().principal().equals("User:shop"));
+        }
+    }
+
+    private void storeAUserWithARule() throws IOException {
+        try (Proglog root = agents.connect("root")) {
+            var access = AccessGrpc.newBlockingStub(root.channel());
+            var user = ChangeUserRequest.newBuilder().setName("shop").setPassword("pencil");
+            var rule = RuleLine.newBuilder().setPrincipal("shop").setObject("*");
+            var _ = access.changeUser(user.setStep(ChangeUserRequest.Step.STEP_ADD).build());
+            var _ =
+                    access.changeRules(
+                            ChangeRulesRequest.newBuilder()
+                                    .addRules(rule.setAction("inspect"))
+                                    .build());
+        }
     }
 
     @Test
@@ -111,6 +141,10 @@ final class RecoverTest {
 
     private void loseTwo() throws IOException {
         agents.startThree();
+        loseTwoAfterAppends();
+    }
+
+    private void loseTwoAfterAppends() throws IOException {
         for (int i = 0; i < RECORDS; i++) {
             agents.append(agents.leader(), "record " + i);
         }

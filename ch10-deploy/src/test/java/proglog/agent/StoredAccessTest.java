@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,32 +79,16 @@ final class StoredAccessTest {
         agents.close();
     }
 
-    private Map<String, Object> settings(String mechanism, String user, String password)
-            throws IOException {
-        String module =
-                mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
-        Map<String, Object> all =
-                kafka.settings(
-                        "root",
-                        "security.protocol",
-                        "SASL_SSL",
-                        "sasl.mechanism",
-                        mechanism,
-                        "sasl.jaas.config",
-                        "org.apache.kafka.common.security.%s required username=\"%s\" password=\"%s\";"
-                                .formatted(module, user, password));
-        all.keySet().removeIf(name -> name.startsWith("ssl.keystore"));
-        return all;
-    }
-
     private KafkaProducer<String, String> producer(String user, String password)
             throws IOException {
         return new KafkaProducer<>(
-                settings(SHA_512, user, password), new StringSerializer(), new StringSerializer());
+                kafka.withPassword(SHA_512, user, password),
+                new StringSerializer(),
+                new StringSerializer());
     }
 
     private void logIn(String mechanism, String user, String password) throws Exception {
-        try (Admin client = Admin.create(settings(mechanism, user, password))) {
+        try (Admin client = Admin.create(kafka.withPassword(mechanism, user, password))) {
             assertThat(client.describeCluster().nodes().get()).isNotEmpty();
         }
     }
@@ -146,7 +129,7 @@ final class StoredAccessTest {
         assertThat(root.describeClientQuotas(ClientQuotaFilter.all()).entities().get()).isEmpty();
         logIn("PLAIN", "team", "pencil");
 
-        try (Admin team = Admin.create(settings(SHA_512, "team", "pencil"));
+        try (Admin team = Admin.create(kafka.withPassword(SHA_512, "team", "pencil"));
                 var producer = producer("team", "pencil")) {
             team.createTopics(List.of(TestKafka.topic("orders", 1))).all().get();
             producer.send(new ProducerRecord<>("orders", "x")).get();

@@ -59,6 +59,25 @@ final class TestKafka {
         return all;
     }
 
+    /// The settings of a client that logs in with a password, and has no certificate.
+    Map<String, Object> withPassword(String mechanism, String user, String password)
+            throws IOException {
+        String module =
+                mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
+        Map<String, Object> all =
+                settings(
+                        "root",
+                        "security.protocol",
+                        "SASL_SSL",
+                        "sasl.mechanism",
+                        mechanism,
+                        "sasl.jaas.config",
+                        "org.apache.kafka.common.security.%s required username=\"%s\" password=\"%s\";"
+                                .formatted(module, user, password));
+        all.keySet().removeIf(name -> name.startsWith("ssl.keystore"));
+        return all;
+    }
+
     Admin admin(String user) throws IOException {
         return Admin.create(settings(user));
     }
