@@ -57,6 +57,18 @@ final class EpochGroupTest {
     }
 
     @Test
+    void aMemberWithoutTopicsTakesNoPartitionFromThoseThatALeaveHasFreed() {
+        var _ = send(join("bob", "orders"));
+        var _ = send(plain("ann", Heartbeat.LEAVES));
+        assertThat(group.state()).isEqualTo("Assigning");
+
+        var _ = send(join("ann"));
+
+        assertThat(group.target().of("ann")).isEmpty();
+        assertThat(group.target().of("bob")).isEqualTo(both);
+    }
+
+    @Test
     void storesOnlyTheMemberThatHasChanged() {
         var _ = group.takeUnstored();
         group.stored(true);

@@ -145,9 +145,18 @@ final class EpochSteps {
                 isStatic ? name + processes++ : name,
                 isStatic ? name : null,
                 0,
-                subscription(),
+                firstSubscription(),
                 List.of(),
                 List.of());
+    }
+
+    private List<String> firstSubscription() {
+        List<String> chosen = subscription();
+        boolean differs =
+                chosen.isEmpty()
+                        && state.equals("Assigning")
+                        && story.differences.include("members without topics");
+        return differs ? List.of(story.name("missing")) : chosen;
     }
 
     private void join(String name) {
