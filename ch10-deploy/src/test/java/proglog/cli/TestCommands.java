@@ -33,6 +33,7 @@ public final class TestCommands {
                         .setErr(out)
                         .execute(words.toArray(String[]::new));
         assertThat(exitCode).as(printed.toString()).isZero();
-        return (records.toString(StandardCharsets.UTF_8) + printed).replace(System.lineSeparator(), "\n");
+        return (records.toString(StandardCharsets.UTF_8) + printed)
+                .replace(System.lineSeparator(), "\n");
     }
 }

@@ -17,12 +17,18 @@ import proglog.named.v1.NodeReport;
 /// partition, the metrics and readiness all judge a replica here.
 ///
 /// @param reports by the name of the node; empty for a node that does not respond
-record ReplicaSet(LogState partition, Function<String, Optional<NodeReport>> reports) {
+/// @param group the name of the partition's Raft group
+record ReplicaSet(
+        LogState partition, Function<String, Optional<NodeReport>> reports, String group) {
+
+    ReplicaSet(LogState partition, Function<String, Optional<NodeReport>> reports) {
+        this(partition, reports, Assignments.group(partition));
+    }
 
     /// What `node` says about its replica; nothing is set if it says nothing.
     CopyReport report(String node) {
         return reports.apply(node)
-                .map(said -> said.getCopiesMap().get(Assignments.group(partition)))
+                .map(said -> said.getCopiesOrDefault(group, CopyReport.getDefaultInstance()))
                 .orElse(CopyReport.getDefaultInstance());
     }
 

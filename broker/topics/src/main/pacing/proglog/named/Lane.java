@@ -19,7 +19,8 @@ import java.util.function.Supplier;
 /// carrier.
 final class Lane {
 
-    private static final long SORT_NANOS = Duration.ofMillis(50).toNanos();
+    // For each waiting step, so that sorting takes a small part of the time.
+    private static final long SORT_PAUSE_NANOS = 200_000;
 
     private record Step(Supplier<Urgency> urgency, Runnable work, CompletableFuture<Void> end) {}
 
@@ -93,7 +94,7 @@ final class Lane {
                         >= width) {
             return Optional.empty();
         }
-        if (sorted == 0 || now - sortedNanos >= SORT_NANOS) {
+        if (sorted == 0 || now - sortedNanos >= SORT_PAUSE_NANOS * waiting.size()) {
             sort();
             sortedNanos = now;
         }

@@ -170,6 +170,9 @@ final class LockedNode extends NodeImpl {
 
     /// Lets [GroupThreads] do the work of the node's own threads; after the start.
     void shareThreads() {
+        // JRaft's pool for the responses of one node has a queue of 40 KiB.
+        Object calls = getRpcService();
+        PrivateField.of(calls, "rpcExecutor").set(GroupThreads.RESPONSES);
         afterStop = PooledQueue.replaceThreadsOf(this, quiescence);
     }
 

@@ -33,6 +33,20 @@ final class GroupThreads {
     /// For what waits for the disk, such as a sync or a vote. Each task gets a thread at once.
     static final Executor BLOCKING = new Callbacks("raft-io-", WORKERS);
 
+    /// [#BLOCKING] for a group's client, which shuts its pool down when the group stops.
+    static final ThreadPoolExecutor RESPONSES =
+            new ThreadPoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
+                @Override
+                public void execute(Runnable task) {
+                    BLOCKING.execute(task);
+                }
+
+                @Override
+                public void shutdown() {
+                    // Other groups go on using it.
+                }
+            };
+
     // One thread sends a new entry of the cluster's own group to all followers.
     private static final Callbacks OWN =
             new Callbacks("raft-callback-", new Workers("raft-sender", 1, Duration.ofMillis(100)));
