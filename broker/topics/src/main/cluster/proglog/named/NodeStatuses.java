@@ -109,7 +109,7 @@ final class NodeStatuses {
                 node.name(),
                 isNews,
                 () ->
-                        ask(node, patience)
+                        ask(node, patienceWith(node))
                                 .thenAccept(response -> {
                                     if (response.report().isEmpty()
                                             && !isOnlyBusy(node, response)
@@ -117,6 +117,13 @@ final class NodeStatuses {
                                         listener.nodeChanged();
                                     }
                                 }));
+    }
+
+    private Duration patienceWith(ClusterNode node) {
+        return node.name().equals(self)
+                ? patience
+                : Collections.max(
+                        List.of(patience, network.channel(node.raftAddress()).patience()));
     }
 
     /// Makes the nodes that are up ask for this node's report now. Does not block.

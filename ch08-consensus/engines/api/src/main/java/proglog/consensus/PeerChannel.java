@@ -69,6 +69,16 @@ public final class PeerChannel extends Channel {
         return connection.silence();
     }
 
+    /// Notes how long the node took for a request that needs no work, such as a heartbeat.
+    public void noteResponse(long tookNanos) {
+        connection.responseTimes().add(tookNanos, System.nanoTime());
+    }
+
+    /// How long a call of any group should wait at least, because the node has lately been slow.
+    public Duration patience() {
+        return Duration.ofNanos(connection.responseTimes().patienceNanos(System.nanoTime()));
+    }
+
     /// Makes new calls on a new connection, because the current connection is unresponsive. Open
     /// calls stay until their callers end them. A group cannot give up a connection that serves
     /// other groups.

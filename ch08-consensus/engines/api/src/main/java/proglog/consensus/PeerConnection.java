@@ -50,6 +50,7 @@ final class PeerConnection extends Channel {
     private final AtomicInteger failures = new AtomicInteger(); // since there was a connection
     private final AtomicLong nextRetry = new AtomicLong(System.nanoTime());
     private final AtomicLong entryBytes = new AtomicLong();
+    private final ResponseTimes responseTimes = new ResponseTimes();
     private volatile long heardNanos = System.nanoTime(); // of the last response
     private volatile long abandonedNanos = heardNanos; // when it last gave up a connection
     private volatile boolean offersLinks; // as its last response said
@@ -151,6 +152,10 @@ final class PeerConnection extends Channel {
 
     AtomicLong entryBytes() {
         return entryBytes;
+    }
+
+    ResponseTimes responseTimes() {
+        return responseTimes;
     }
 
     boolean offersLinks() {

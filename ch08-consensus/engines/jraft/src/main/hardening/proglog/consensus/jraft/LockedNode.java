@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,13 +51,19 @@ final class LockedNode extends NodeImpl {
 
     private volatile Quiescence quiescence = new Quiescence(); // set once, by init
 
+    private volatile Function<PeerId, Duration> slowness = _ -> Duration.ZERO; // the same
+
     LockedNode(String group, PeerId self) {
         super(group, self);
     }
 
     @Override
     public boolean init(NodeOptions options) {
-        quiescence = ((JRaftOptions) options).quiescence();
+        JRaftOptions own = (JRaftOptions) options;
+        quiescence = own.quiescence();
+        if (own.resources().isShared()) {
+            slowness = peer -> own.network().channel(peer.getEndpoint().toString()).patience();
+        }
         boolean hasStarted =
                 ScopedValue.where(Quiescence.OF_NEW_TIMERS, quiescence)
                         .call(() -> super.init(options));
@@ -71,11 +78,15 @@ final class LockedNode extends NodeImpl {
         return hasStarted;
     }
 
-    // A leader that has just woken has not asked its followers yet.
+    // A leader that has just woken has not asked its followers yet. A node that is slow as a whole
+    // would make all leaders of shared groups step down. No read relies on this time.
     private long heardMillis(ReplicatorGroup group, PeerId peer) {
         return watches.stream().anyMatch(watch -> watch.vouchesFor(peer))
                 ? Utils.monotonicMs()
-                : Math.max(quiescence.wokeMillis(), group.getLastRpcSendTimestamp(peer));
+                : Math.min(
+                        Utils.monotonicMs(),
+                        Math.max(quiescence.wokeMillis(), group.getLastRpcSendTimestamp(peer))
+                                + slowness.apply(peer).toMillis());
     }
 
     /// The watches of nodes that are about to become voters. JRaft takes a node that one of them

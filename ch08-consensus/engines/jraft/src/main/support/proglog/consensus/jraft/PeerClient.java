@@ -53,6 +53,11 @@ final class PeerClient {
         return channel.isConnected();
     }
 
+    /// As [PeerChannel#patience].
+    Duration slowness() {
+        return channel.patience();
+    }
+
     /// How the other node catches up, if this one leads.
     FollowerProgress progress() {
         return progress;
@@ -80,7 +85,8 @@ final class PeerClient {
         long timeout =
                 request instanceof InstallSnapshotRequest
                         ? NEVER_NANOS
-                        : TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+                        : Math.max(
+                                TimeUnit.MILLISECONDS.toNanos(timeoutMillis), slowness().toNanos());
         if (RpcFrame.isAppend(request)) {
             long pause = throttle.pauseAfter((AppendEntriesRequest) request, System.nanoTime());
             append.send(request, callback, timeout, pause);
@@ -118,7 +124,10 @@ final class PeerClient {
         boolean isControlLate = control.expire(now);
         boolean isLate = isEntryLate || isControlLate;
         isSilent |= isLate;
-        if (isLate && now - lastAnswer.get() > SILENCE_NANOS && !isBusy(now) && isConnected()) {
+        if (isLate
+                && now - lastAnswer.get() > Math.max(SILENCE_NANOS, slowness().toNanos())
+                && !isBusy(now)
+                && isConnected()) {
             answered(); // the next connection gets the same time
             cancelAll("it does not respond");
             channel.abandon();

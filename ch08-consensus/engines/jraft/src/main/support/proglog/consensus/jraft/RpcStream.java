@@ -3,11 +3,13 @@ package proglog.consensus.jraft;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -51,6 +53,7 @@ final class RpcStream implements RpcTransport.Listener {
     private record Call(
             RpcTransport transport,
             InvokeCallback callback,
+            OptionalLong heartbeatNanos,
             long deadline,
             long notBefore,
             int bytes,
@@ -100,6 +103,9 @@ final class RpcStream implements RpcTransport.Listener {
                     new Call(
                             transport,
                             callback,
+                            method == RpcFrame.CONTROL && request instanceof AppendEntriesRequest
+                                    ? OptionalLong.of(now)
+                                    : OptionalLong.empty(),
                             now + transfer + timeoutNanos,
                             now + pauseNanos,
                             bytes,
@@ -215,6 +221,7 @@ final class RpcStream implements RpcTransport.Listener {
         if (call == null) {
             return;
         }
+        call.heartbeatNanos().ifPresent(sent -> channel.noteResponse(System.nanoTime() - sent));
         CallResult result = CallResult.answered(answer.message());
         long pause = call.notBefore() - System.nanoTime();
         if (pause > 0) {
