@@ -11,8 +11,8 @@ import proglog.named.v1.NodeReport;
 /// @param reports by the name of the node; empty for a node that does not respond
 record DiskRoom(Function<String, Optional<NodeReport>> reports) {
 
-    /// What a replica without records takes, reserved and preallocated.
-    static final long EMPTY_REPLICA_BYTES = 3L << 20;
+    /// What a replica without records takes.
+    static final long EMPTY_REPLICA_BYTES = 64L << 10;
 
     /// Whether `node` has room for `partition`, beside the `arriving` bytes that it still copies.
     boolean fits(String node, LogState partition, long arriving) {
