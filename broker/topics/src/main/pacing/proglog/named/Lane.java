@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /// Runs steps of one kind, a limited number at a time, and the most urgent first. Thread-safe.
@@ -22,20 +23,33 @@ final class Lane {
     // For each waiting step, so that sorting takes a small part of the time.
     private static final long SORT_PAUSE_NANOS = 200_000;
 
+    private static final long PROBE_NANOS = 100_000;
+    private static final long LATE_NANOS = Duration.ofMillis(20).toNanos();
+
     private record Step(Supplier<Urgency> urgency, Runnable work, CompletableFuture<Void> end) {}
 
     private final String name;
-    private final int width;
+    private final int narrowest;
+    private final int widest;
     private final long patienceNanos;
     // Guarded by this.
     private final List<Step> waiting = new ArrayList<>();
     private final Map<Thread, Long> running = new HashMap<>(); // with the time when its step began
+    private int width;
     private long sortedNanos;
     private int sorted; // how many of the waiting steps are in the order of their urgency
 
     Lane(String name, int width, Duration patience) {
+        this(name, width, width, patience);
+    }
+
+    /// A lane for steps that need the CPUs. It narrows while threads wait long for a CPU, because
+    /// then more of them would only delay the node's heartbeats and probes.
+    Lane(String name, int narrowest, int widest, Duration patience) {
         this.name = name;
-        this.width = width;
+        this.narrowest = narrowest;
+        this.widest = widest;
+        this.width = narrowest;
         this.patienceNanos = patience.toNanos();
     }
 
@@ -77,7 +91,20 @@ final class Lane {
                         .getUncaughtExceptionHandler()
                         .uncaughtException(Thread.currentThread(), failure);
             }
+            if (narrowest < widest && hasWaiting()) {
+                adapt();
+            }
         }
+    }
+
+    private void adapt() {
+        long before = System.nanoTime();
+        LockSupport.parkNanos(PROBE_NANOS);
+        boolean isLate = System.nanoTime() - before > LATE_NANOS;
+        synchronized (this) {
+            width = Math.clamp(isLate ? width / 2 : width + 1, narrowest, widest);
+        }
+        advance();
     }
 
     private synchronized Optional<Step> goOn() {
@@ -112,9 +139,13 @@ final class Lane {
         sorted = waiting.size();
     }
 
-    /// Whether steps wait for their turn.
+    private synchronized boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /// Whether more steps wait than can ever run at once.
     synchronized boolean isCrowded() {
-        return !waiting.isEmpty() && running.size() >= width;
+        return waiting.size() > widest;
     }
 
     /// Whether no step waits or runs.

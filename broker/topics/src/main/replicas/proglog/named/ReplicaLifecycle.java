@@ -37,6 +37,10 @@ final class ReplicaLifecycle {
     private volatile CompletableFuture<Void> lastStep =
             CompletableFuture.completedFuture(null); // the same
 
+    private interface Step {
+        void take() throws IOException;
+    }
+
     private sealed interface State {}
 
     /// The next step is due.
@@ -44,6 +48,9 @@ final class ReplicaLifecycle {
 
     /// The last step has failed, and the next one is due at `retry`.
     private record Failed(String problem, Deadline retry) implements State {}
+
+    /// The files have a `ticket` that the catalogue lacks. The step goes on in another lane.
+    private record Claiming(LogState partition, long ticket) implements State {}
 
     /// No step is due while the catalogue has `partition`.
     private record Waiting(LogState partition) implements State {}
@@ -106,10 +113,25 @@ final class ReplicaLifecycle {
                     case Failed failed -> !standsBack && failed.retry().hasPassed();
                     case Waiting waiting ->
                             !standsBack && !partition.equals(Optional.of(waiting.partition()));
-                    case Deleted _, Stopped _ -> false;
+                    case Claiming _, Deleted _, Stopped _ -> false;
                 };
         if (isDue && isBusy.compareAndSet(false, true)) {
-            lastStep = node.lanes().files().add(this::urgency, this::step);
+            lastStep =
+                    node.lanes()
+                            .files()
+                            .add(this::urgency, () -> attempt(this::step))
+                            .thenCompose(_ ->
+                                    state instanceof Claiming claiming
+                                            ? node.lanes()
+                                                    .claims()
+                                                    .add(
+                                                            this::urgency,
+                                                            () -> attempt(() -> claim(claiming)))
+                                            : CompletableFuture.completedFuture(null))
+                            .whenComplete((_, _) -> {
+                                isBusy.set(false);
+                                node.agenda().add(id);
+                            });
         }
         return false;
     }
@@ -143,30 +165,33 @@ final class ReplicaLifecycle {
                                 .findAny());
     }
 
-    private void step() {
+    private void step() throws IOException {
+        hasBegun = true;
+        Optional<String> failure = open().flatMap(Replica::failure);
+        if (state instanceof Open) {
+            wasOpen = true;
+            become(new Closed());
+        }
+        Optional<LogState> partition = wanted();
+        if (partition.isEmpty()) {
+            discard();
+            become(new Deleted());
+        } else if (failure.isPresent()) {
+            throw new IOException(failure.get());
+        } else if (standsBack(partition.get())) {
+            become(new Closed());
+        } else {
+            become(
+                    advance(
+                            partition.get(),
+                            Assignments.on(partition.get(), node.name()).orElseThrow()));
+        }
+    }
+
+    private void attempt(Step step) {
         try {
-            if (state instanceof Stopped) {
-                return;
-            }
-            hasBegun = true;
-            Optional<String> failure = open().flatMap(Replica::failure);
-            if (state instanceof Open) {
-                wasOpen = true;
-                become(new Closed());
-            }
-            Optional<LogState> partition = wanted();
-            if (partition.isEmpty()) {
-                discard();
-                become(new Deleted());
-            } else if (failure.isPresent()) {
-                throw new IOException(failure.get());
-            } else if (standsBack(partition.get())) {
-                become(new Closed());
-            } else {
-                become(
-                        advance(
-                                partition.get(),
-                                Assignments.on(partition.get(), node.name()).orElseThrow()));
+            if (!(state instanceof Stopped)) {
+                step.take();
             }
         } catch (IOException | RuntimeException failure) {
             String reason = String.valueOf(failure.getMessage());
@@ -175,9 +200,6 @@ final class ReplicaLifecycle {
                         "the replica in {} has failed, retrying: {}", files.directory(), reason);
             }
             become(new Failed(reason, Deadline.after(AFTER_FAILURE)));
-        } finally {
-            isBusy.set(false);
-            node.agenda().add(id);
         }
     }
 
@@ -206,7 +228,7 @@ final class ReplicaLifecycle {
         if (replica.getPhase() == Phase.PHASE_SEED) {
             seed(partition, replica);
         } else if (!isClaimed && !replica.getIsLeaving()) {
-            claim(partition, replica);
+            return new Claiming(partition, ticket(replica));
         } else if (isClaimed && replica.getPhase() != Phase.PHASE_FENCED) {
             return open(partition, replica);
         } else {
@@ -218,13 +240,17 @@ final class ReplicaLifecycle {
     // Only a founder that has never had a ticket is known never to have voted. A ticket whose
     // proposal is in doubt is proposed again, here and in `seed`, because the first proposal may
     // still be committed.
-    private void claim(LogState partition, CopyState seen) throws IOException {
+    private long ticket(CopyState seen) throws IOException {
         Optional<Long> proposed =
                 files.ticket().filter(own -> own != seen.getTicket() && !files.hasLog());
-        long ticket = proposed.isPresent() ? proposed.get() : startAfresh();
+        return proposed.isPresent() ? proposed.get() : startAfresh();
+    }
+
+    private void claim(Claiming claiming) {
+        long ticket = claiming.ticket();
         node.editor()
                 .edit(
-                        partition,
+                        claiming.partition(),
                         now ->
                                 Assignments.with(
                                         now,
@@ -236,6 +262,7 @@ final class ReplicaLifecycle {
                                             }
                                             replica.setTicket(ticket);
                                         }));
+        become(new Closed());
     }
 
     private long startAfresh() throws IOException {
@@ -376,7 +403,7 @@ final class ReplicaLifecycle {
                             .filter(Assignments::votes)
                             .isPresent() ->
                     "it has lost its files, and is leaving";
-            case Waiting _, Closed _, Open _, Deleted _, Stopped _ -> "";
+            case Waiting _, Closed _, Claiming _, Open _, Deleted _, Stopped _ -> "";
         };
     }
 
