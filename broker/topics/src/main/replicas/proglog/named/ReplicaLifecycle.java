@@ -1,7 +1,6 @@
 package proglog.named;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -174,7 +173,7 @@ final class ReplicaLifecycle {
         }
         Optional<LogState> partition = wanted();
         if (partition.isEmpty()) {
-            discard();
+            removal(current()).discard();
             become(new Deleted());
         } else if (failure.isPresent()) {
             throw new IOException(failure.get());
@@ -200,24 +199,6 @@ final class ReplicaLifecycle {
                         "the replica in {} has failed, retrying: {}", files.directory(), reason);
             }
             become(new Failed(reason, Deadline.after(AFTER_FAILURE)));
-        }
-    }
-
-    // The replica of an earlier generation may have records that the recovered partition lacks.
-    private void discard() throws IOException {
-        keepIfLastReplica();
-        Optional<LogState> partition = current();
-        if (partition.isEmpty()) {
-            files.delete();
-            files.deleteAside();
-        } else if (files.belongsToOtherThan(Assignments.group(partition.get()))) {
-            files.setAside();
-            logger.warn(
-                    "partition '{}' was recovered without this replica, which is now in {}",
-                    partition.get().getName(),
-                    files.aside());
-        } else {
-            files.delete();
         }
     }
 
@@ -266,7 +247,7 @@ final class ReplicaLifecycle {
     }
 
     private long startAfresh() throws IOException {
-        keepIfLastReplica();
+        removal(current()).keepIfLastReplica();
         files.setAside();
         return files.newTicket();
     }
@@ -306,12 +287,13 @@ final class ReplicaLifecycle {
                 return opened(Replica.open(node, partition, replica));
             }
         } catch (CorruptLogException damage) {
-            repair(partition, damage);
+            removal(Optional.of(partition)).repair(damage);
         } catch (IOException failure) {
             if (!files.lacksSnapshot()) {
                 throw failure;
             }
-            repair(partition, new CorruptLogException("its snapshot is missing", failure));
+            removal(Optional.of(partition))
+                    .repair(new CorruptLogException("its snapshot is missing", failure));
         }
         return new Closed();
     }
@@ -326,51 +308,8 @@ final class ReplicaLifecycle {
         }
     }
 
-    // A leader without this replica has every acknowledged record. Until there is such a leader,
-    // these files may be the only files with some record.
-    private void repair(LogState partition, CorruptLogException damage) throws IOException {
-        ClusterFormat.requireKnown(damage);
-        if (partition.getCopiesCount() < Assignments.REPLICATION_FACTOR
-                || node.reports()
-                        .leader(partition)
-                        .filter(leader -> !leader.name().equals(node.name()))
-                        .isEmpty()) {
-            throw new IOException(
-                    "its files are corrupt, and no other replica is the leader: "
-                            + damage.getMessage(),
-                    damage);
-        }
-        if (files.hasConflictNote()) {
-            keepIfLastReplica();
-            return;
-        }
-        files.setAside();
-        DiskMetrics.countDamage(node.telemetry().meter(), partition);
-        logger.error(
-                "the files of partition '{}' are corrupt, and were set aside in {}; check the disk:"
-                        + " {}",
-                partition.getName(),
-                files.aside(),
-                damage.getMessage());
-    }
-
-    // After a conflict in the default log, the catalogue may have lost the partition itself, or the
-    // fact that this node has a replica of it.
-    private void keepIfLastReplica() throws IOException {
-        if (files.hasLog()
-                && (files.hasConflictNote()
-                        || (!wasOpen && ReplicaFiles.hasDefaultLogConflict(node.data())))) {
-            Path aside = files.setAsideForGood();
-            logger.error(
-                    "the files of {} were set aside in {}. They may be the last copy of"
-                            + " acknowledged records that the cluster has lost: read them with"
-                            + " `proglog log dump --records {}`, append again what is missing, and"
-                            + " then delete the directory",
-                    wanted().map(partition -> "partition '%s'".formatted(partition.getName()))
-                            .orElse("a partition that the catalogue does not place on this node"),
-                    aside,
-                    aside.resolve("log"));
-        }
+    private ReplicaRemoval removal(Optional<LogState> partition) {
+        return new ReplicaRemoval(node, files, partition, wasOpen);
     }
 
     // Closes the replica that is left behind, or that was opened too late.
