@@ -100,14 +100,15 @@ record ReplicaSet(
                 .toList();
     }
 
-    /// Whether the preferred leader could lead, and its node has time for that. While a node opens
-    /// its replicas, transfers of leadership would only delay them.
+    /// Whether the preferred leader could lead, and the nodes have time for that. While one of them
+    /// recovers its replicas, transfers of leadership would only delay it.
     boolean isPreferredLeaderSettled() {
         String preferred = partition.getCopies(0).getNode();
         return works(preferred)
-                && reports.apply(preferred)
-                        .filter(said -> !said.getIsStopping() && !said.getIsOpening())
-                        .isPresent();
+                && reports.apply(preferred).filter(said -> !said.getIsStopping()).isPresent()
+                && partition.getCopiesList().stream()
+                        .flatMap(replica -> reports.apply(replica.getNode()).stream())
+                        .noneMatch(NodeReport::getIsOpening);
     }
 
     /// How far the replica on `node` has got, in words for an operator.

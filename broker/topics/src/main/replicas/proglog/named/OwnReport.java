@@ -17,6 +17,8 @@ import proglog.named.v1.ReportRequest;
 final class OwnReport {
 
     private static final Duration FRESH = Duration.ofMillis(200);
+    private static final Duration STANDSTILL = Duration.ofSeconds(20);
+    private static final int FEW = 4;
 
     private final ReplicaContext node;
     private final Map<Long, ReplicaLifecycle> replicas;
@@ -26,6 +28,7 @@ final class OwnReport {
     private final ReportJournal detailed = new ReportJournal();
     private final Set<Long> staleDetails = ConcurrentHashMap.newKeySet();
     private volatile Deadline fresh = Deadline.after(Duration.ZERO);
+    private volatile Deadline recovery = Deadline.after(Duration.ZERO);
     private volatile boolean isStopping; // only ever becomes true
 
     /// @param replicas by the partition's id, as they change
@@ -77,6 +80,12 @@ final class OwnReport {
         }
     }
 
+    /// Notes that the number of replicas that are not open, or have no leader, has changed to
+    /// `count`. The node recovers while there are many, unless they stay as they are.
+    void countLeaderless(int count) {
+        recovery = Deadline.after(count > FEW ? STANDSTILL : Duration.ZERO);
+    }
+
     void stop() {
         isStopping = true;
     }
@@ -119,7 +128,7 @@ final class OwnReport {
                         .setIsMarkedDraining(
                                 NodeEntries.isDraining(node.registry().known(), node.name()))
                         .setIsStopping(isStopping)
-                        .setIsOpening(node.lanes().files().isCrowded())
+                        .setIsOpening(node.lanes().files().isCrowded() || !recovery.hasPassed())
                         .setPlacement(node.catalogue().state().getPlacement())
                         .setRegistryRevision(node.registry().known().getRevision())
                         .setKafkaAddr(node.kafkaAddress().get());

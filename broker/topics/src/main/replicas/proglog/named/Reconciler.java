@@ -113,10 +113,14 @@ final class Reconciler {
         Set<Long> ids = changes(due);
         ids.addAll(isTick ? agenda.awake() : isElectionTick ? inLine : Set.of());
         boolean isNews = false;
+        int before = leaderless.size();
         for (long id : ids) {
             isNews |= look(id);
         }
         agenda.done(due);
+        if (leaderless.size() != before) {
+            report.countLeaderless(leaderless.size());
+        }
         if (isNews) {
             node.reports().announce();
         }

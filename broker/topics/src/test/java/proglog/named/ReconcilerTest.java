@@ -154,7 +154,7 @@ final class ReconcilerTest {
         }
 
         assertThat(open(partition).report(false).hasLastIndex()).isTrue();
-        assertThat(report().getIsOpening()).isFalse();
+        lookUntil(() -> !report().getIsOpening());
     }
 
     @Test
