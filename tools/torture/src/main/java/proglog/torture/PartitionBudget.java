@@ -7,7 +7,7 @@ record PartitionBudget(int partitions) {
 
     private static final int FEW = 240; // the usual sizes and limits are enough for these
     private static final int OTHER_LOGS = 32;
-    private static final Duration EACH = Duration.ofMillis(100);
+    private static final Duration EACH = Duration.ofMillis(200);
 
     private int beyondFew() {
         return Math.max(0, partitions - FEW);
