@@ -258,7 +258,7 @@ public final class Topics {
 
     /// The node that leads `partition`, unless it is down.
     public Optional<Leader> leader(LogState partition) {
-        return routes.leaderForClient(partition)
+        return routes.leaderForClient(partition, Urgency.ASKED)
                 .map(leader -> new Leader(leader.name(), leader.term()));
     }
 

@@ -124,10 +124,7 @@ final class Agenda implements NodeStatuses.Listener {
         Map<String, Long> before = new HashMap<>(heard);
         boolean isAll = haveAllChanged.getAndSet(false);
         Set<Long> taken = new TreeSet<>();
-        for (long id : changed) {
-            changed.remove(id);
-            taken.add(id);
-        }
+        changed.removeIf(taken::add);
         return new Due(isAll, taken, before);
     }
 

@@ -24,7 +24,7 @@ final class Lane {
     private static final long SORT_PAUSE_NANOS = 200_000;
 
     private static final long PROBE_NANOS = 100_000;
-    private static final long LATE_NANOS = Duration.ofMillis(20).toNanos();
+    private static final long LATE_NANOS = Duration.ofMillis(50).toNanos();
 
     private record Step(Supplier<Urgency> urgency, Runnable work, CompletableFuture<Void> end) {}
 

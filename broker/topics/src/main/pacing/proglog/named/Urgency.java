@@ -8,9 +8,10 @@ enum Urgency {
     NONE(0),
     /// The step continues work that has begun.
     BEGUN(0),
-    /// A client has asked for the partition, and has found no leader.
+    /// A client has asked for the partition's topic, and has found no leader.
     ASKED(1),
-    /// Records were appended since the partition last rested.
+    /// Records were appended since the partition last rested, or a call waits for this very
+    /// partition.
     IN_USE(2);
 
     private final int reported;

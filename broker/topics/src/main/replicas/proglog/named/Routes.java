@@ -118,12 +118,19 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
     }
 
     /// The [#leader] for a client. If there is none, the partition gets its next steps sooner.
-    Optional<PartitionLeader> leaderForClient(LogState partition) {
+    Optional<PartitionLeader> leaderForClient(LogState partition, Urgency urgency) {
         Optional<PartitionLeader> leader = leader(partition);
-        if (leader.isEmpty() && Assignments.on(partition, node.name()).isPresent()) {
-            node.agenda().raise(partition.getId(), Urgency.ASKED);
+        if (leader.isEmpty()) {
+            hurry(partition, urgency);
         }
         return leader;
+    }
+
+    /// Makes `partition` at least so urgent. Its other replicas hear that from this node's replica.
+    void hurry(LogState partition, Urgency urgency) {
+        if (Assignments.on(partition, node.name()).isPresent()) {
+            node.agenda().raise(partition.getId(), urgency);
+        }
     }
 
     /// Where clients should send their calls for `partition`. A node that sees no majority of the
@@ -132,7 +139,8 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
         List<ClusterNode> servers = servers(partition);
         long voters = partition.getCopiesList().stream().filter(Assignments::votes).count();
         Optional<PartitionLeader> leader =
-                leaderForClient(partition).filter(_ -> servers.size() * 2L > voters);
+                leaderForClient(partition, Urgency.IN_USE)
+                        .filter(_ -> servers.size() * 2L > voters);
         GetServersResponse.Builder places = GetServersResponse.newBuilder();
         for (ClusterNode server : servers) {
             places.addServersBuilder()
@@ -155,7 +163,11 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
                         .filter(Assignments::votes)
                         .map(CopyState::getNode)
                         .filter(name -> node.reports().open(partition, name).isPresent());
-        return Stream.concat(leaderForClient(partition).map(PartitionLeader::name).stream(), voters)
+        return Stream.concat(
+                        leaderForClient(partition, Urgency.IN_USE)
+                                .map(PartitionLeader::name)
+                                .stream(),
+                        voters)
                 .distinct()
                 .flatMap(name -> node.reports().node(name).stream())
                 .toList();

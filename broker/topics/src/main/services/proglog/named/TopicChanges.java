@@ -25,6 +25,7 @@ record TopicChanges(Routes routes) {
     private static final Logger logger = LoggerFactory.getLogger(TopicChanges.class);
     private static final Duration PROPAGATION = Duration.ofSeconds(1);
     private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final int SMALL_TOPIC = 32;
     private static final Duration REPORT_PERIOD = Duration.ofMillis(20);
     private static final Duration POLL_PERIOD = Duration.ofMillis(4);
 
@@ -55,6 +56,11 @@ record TopicChanges(Routes routes) {
     /// knows the leader before that, so the leader must say so itself.
     boolean awaitLeaders(List<LogState> partitions, Deadline deadline) {
         NodeStatuses reports = routes.node().reports();
+        if (partitions.size() <= SMALL_TOPIC) { // it must not wait for the creation of a large one
+            partitions.stream()
+                    .filter(partition -> reports.leader(partition).isEmpty())
+                    .forEach(partition -> routes.hurry(partition, Urgency.IN_USE));
+        }
         return deadline.poll(
                 POLL_PERIOD,
                 () ->
