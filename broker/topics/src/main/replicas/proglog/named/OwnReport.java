@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,8 +42,9 @@ final class OwnReport {
     /// other nodes should hear of its change at once. For the reconciler's thread.
     boolean update(long id, Optional<String> group) {
         String before = group.isPresent() ? groups.put(id, group.get()) : groups.remove(id);
-        boolean isGone = before != null && !group.equals(Optional.of(before));
-        if (isGone) {
+        boolean isGone = false;
+        if (before != null && !group.equals(Optional.of(before))) {
+            isGone = true;
             brief.remove(before);
             detailed.remove(before);
         }
@@ -108,7 +110,7 @@ final class OwnReport {
     // A second caller must not pass the replicas that the first is still asking.
     private synchronized void addDetails(NodeReport.Builder report, ReportRequest asked) {
         staleDetails.addAll(node.agenda().awake());
-        for (long id : staleDetails) {
+        for (long id : List.copyOf(staleDetails)) {
             staleDetails.remove(id);
             refresh(detailed, id, true);
         }
