@@ -6,21 +6,28 @@ import java.time.Duration;
 ///
 /// A call that times out is made again, and its connection may be replaced. For a node that is only
 /// overloaded, that is more load. Such a node responds later and later, while one that has died or
-/// is cut off was quick until then. So calls wait longer only for the first kind.
+/// is cut off was quick until then. So calls wait longer only for the first kind. A single pause
+/// does not count: a second call, made after the first has ended, must be slow too.
 final class ResponseTimes {
 
     private static final int MARGIN = 4;
     private static final long MAX_PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
     private static final double HALF_LIFE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private record Slowest(long tookNanos, long atNanos) {}
+    private record Response(long tookNanos, long atNanos) {}
 
-    private volatile Slowest slowest = new Slowest(0, System.nanoTime()); // a race may lose one
+    private volatile Response slowest = new Response(0, System.nanoTime()); // written under this
+    private Response previous = slowest; // guarded by this
 
-    void add(long tookNanos, long nowNanos) {
-        long took = Math.min(tookNanos, MAX_PATIENCE_NANOS / MARGIN);
-        if (took > faded(nowNanos)) {
-            slowest = new Slowest(took, nowNanos);
+    synchronized void add(long tookNanos, long nowNanos) {
+        if (nowNanos - tookNanos - previous.atNanos() < 0) {
+            return;
+        }
+        long both =
+                Math.min(Math.min(tookNanos, previous.tookNanos()), MAX_PATIENCE_NANOS / MARGIN);
+        previous = new Response(tookNanos, nowNanos);
+        if (both > faded(nowNanos)) {
+            slowest = new Response(both, nowNanos);
         }
     }
 
@@ -30,7 +37,7 @@ final class ResponseTimes {
     }
 
     private long faded(long nowNanos) {
-        Slowest last = slowest;
+        Response last = slowest;
         return (long)
                 (last.tookNanos() / (1 + Math.max(0, nowNanos - last.atNanos()) / HALF_LIFE_NANOS));
     }

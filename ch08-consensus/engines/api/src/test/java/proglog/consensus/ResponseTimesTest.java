@@ -12,19 +12,38 @@ final class ResponseTimesTest {
     private final ResponseTimes times = new ResponseTimes();
     private final long start = System.nanoTime();
 
-    @Test
-    void aSlowResponseBuysPatienceThatQuickOnesDoNotEndButTimeDoes() {
-        times.add(SECOND, start);
-        times.add(1, start);
+    private void respond(long fromSecond, long toSecond) {
+        times.add((toSecond - fromSecond) * SECOND, start + toSecond * SECOND);
+    }
 
-        assertThat(times.patienceNanos(start)).isEqualTo(4 * SECOND);
-        assertThat(times.patienceNanos(start + 10 * SECOND)).isEqualTo(2 * SECOND);
+    private Duration patienceAt(long second) {
+        return Duration.ofNanos(times.patienceNanos(start + second * SECOND));
     }
 
     @Test
-    void aLongPauseBuysTenSecondsAtMost() {
-        times.add(3_600 * SECOND, start);
+    void slowResponsesBuyPatienceThatQuickOnesDoNotEndButTimeDoes() {
+        respond(0, 1);
+        respond(1, 2);
+        respond(2, 2);
 
-        assertThat(times.patienceNanos(start)).isEqualTo(10 * SECOND);
+        assertThat(patienceAt(2)).hasSeconds(4);
+        assertThat(patienceAt(12)).hasSeconds(2);
+    }
+
+    @Test
+    void aSinglePauseBuysNothing() {
+        respond(0, 3);
+        respond(1, 3);
+        respond(3, 3);
+
+        assertThat(patienceAt(3)).isZero();
+    }
+
+    @Test
+    void thePatienceIsTenSecondsAtMost() {
+        respond(0, 60);
+        respond(60, 120);
+
+        assertThat(patienceAt(120)).hasSeconds(10);
     }
 }
