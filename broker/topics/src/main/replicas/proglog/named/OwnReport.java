@@ -75,7 +75,10 @@ final class OwnReport {
         ReplicaLifecycle replica = replicas.get(id);
         String group = groups.get(id);
         if (replica != null && group != null) {
-            journal.put(group, () -> replica.report(isDetailed));
+            // Details may wait for the replica, which must not hold up the reconciler.
+            Optional<CopyReport> details =
+                    isDetailed ? Optional.of(replica.report(true)) : Optional.empty();
+            journal.put(group, () -> details.orElseGet(() -> replica.report(false)));
             if (!group.equals(groups.get(id))) { // it was removed meanwhile
                 journal.remove(group);
             }

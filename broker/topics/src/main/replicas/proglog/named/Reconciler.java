@@ -115,7 +115,12 @@ final class Reconciler {
         boolean isNews = false;
         int before = leaderless.size();
         for (long id : ids) {
-            isNews |= look(id);
+            try {
+                isNews |= look(id);
+            } catch (RuntimeException failure) { // it must not keep the others waiting
+                logger.debug("a replica could not be reconciled", failure);
+                agenda.awake().add(id);
+            }
         }
         agenda.done(due);
         if (leaderless.size() != before) {
