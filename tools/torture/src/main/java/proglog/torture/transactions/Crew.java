@@ -51,9 +51,14 @@ final class Crew implements AutoCloseable {
         finish(FINISH);
     }
 
-    /// The same with another `limit` for all clients together.
+    /// The same with another `limit` for all clients together, from the end of the run on.
     void finish(Duration limit) throws InterruptedException {
         isStopping = true;
+        for (Thread thread : threads) { // the writers work for as long as the run lasts
+            while (!harness.isOver() && thread.isAlive()) {
+                var _ = thread.join(Duration.ofMillis(100));
+            }
+        }
         Deadline deadline = Deadline.after(limit);
         for (Thread thread = threads.peek(); thread != null; thread = threads.peek()) {
             if (!thread.join(Duration.ofNanos(deadline.remainingNanos()))) {
