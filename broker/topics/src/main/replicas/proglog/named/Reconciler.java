@@ -270,7 +270,8 @@ final class Reconciler {
         synchronized (this) {
             isClosed = true;
         }
-        Lane closing = new Lane("log-close", 64, Duration.ofSeconds(1));
+        // With hundreds of busy threads, the process would take many seconds to exit.
+        Lane closing = new Lane("log-close", 16, Duration.ofSeconds(3));
         CompletableFuture<Void> closed =
                 CompletableFuture.allOf(
                         replicas.values().stream()
