@@ -87,7 +87,7 @@ final class Replica implements AutoCloseable {
         this.log = partition.log();
         this.partition = partition;
         this.groups = new GroupStore(log.consensus(), state.groups());
-        this.controller = new VoterController(node, raft, opened.getId());
+        this.controller = new VoterController(node, raft);
         this.parts = parts;
         this.rest = new ReplicaRest(node, this);
     }
@@ -201,7 +201,7 @@ final class Replica implements AutoCloseable {
 
     /// Whether the replica may stay open, now that the catalogue says `now`.
     boolean matches(LogState now) {
-        return now.getGeneration() == opened.getGeneration()
+        return isOf(now)
                 && Assignments.on(now, node.name())
                         .filter(replica -> replica.getTicket() == ticket)
                         .isPresent()

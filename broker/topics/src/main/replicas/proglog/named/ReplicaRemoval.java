@@ -64,7 +64,7 @@ record ReplicaRemoval(
                 damage.getMessage());
     }
 
-    /// Sets the files aside for good if they may have records that the cluster has lost. After a
+    /// Sets the files aside permanently if they may have records that the cluster has lost. After a
     /// conflict in the default log, the catalogue may have lost the partition itself, or the fact
     /// that this node has a replica of it.
     void keepIfLastReplica() throws IOException {

@@ -38,7 +38,7 @@ final class VoterController {
     private final Consensus<?> raft;
     private final ElectionTurns turns; // for the reconciler's thread
     private final CatchUp catchUp;
-    private final long id;
+
     private final Set<Lane> busy = ConcurrentHashMap.newKeySet(); // in which it has a step
     private volatile Deadline pause = Deadline.after(Duration.ZERO); // written by the step's thread
     private volatile boolean isOrphaned = true; // written by the reconciler's thread, as that below
@@ -49,8 +49,7 @@ final class VoterController {
     private boolean hasPlans;
     private long votersAtIndex = -1;
 
-    VoterController(ReplicaContext node, Consensus<?> raft, long id) {
-        this.id = id;
+    VoterController(ReplicaContext node, Consensus<?> raft) {
         this.node = node;
         this.reports = node.reports();
         this.raft = raft;
@@ -345,7 +344,7 @@ final class VoterController {
                     failure.getMessage());
         } finally {
             busy.remove(lane);
-            node.agenda().add(id);
+            node.agenda().add(partition.getId());
         }
     }
 }
