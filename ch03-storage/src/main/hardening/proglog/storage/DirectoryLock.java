@@ -26,6 +26,12 @@ final class DirectoryLock implements Closeable {
     // a second time.
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
+    private static final String SELF =
+            "process %s (%s)"
+                    .formatted(
+                            ProcessHandle.current().pid(),
+                            ProcessHandle.current().info().command().orElse("java"));
+
     private final FileChannel channel;
     private final Path held;
 
@@ -94,8 +100,7 @@ final class DirectoryLock implements Closeable {
 
     /// The name of this process in messages to others.
     static String self() {
-        ProcessHandle process = ProcessHandle.current();
-        return "process %s (%s)".formatted(process.pid(), process.info().command().orElse("java"));
+        return SELF;
     }
 
     @Override

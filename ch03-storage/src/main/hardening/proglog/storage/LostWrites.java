@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -30,12 +31,16 @@ final class LostWrites {
     /// of every block size.
     private static final int BLOCK_BYTES = 1024 * 1024;
 
+    /// A multiple of the usual block sizes. A starting node checks thousands of files that fit it.
+    private static final int SMALL_BYTES = 64 * 1024;
+
     private LostWrites() {}
 
     /// See [DurableFiles#repairLostWrites].
     static boolean repair(Path file, long from) throws IOException {
         DurableFiles.sync(file);
-        if (isOnDisk(file, from - from % BLOCK_BYTES)) {
+        if ((Files.size(file) <= SMALL_BYTES && isOnDisk(file, 0, SMALL_BYTES))
+                || isOnDisk(file, from - from % BLOCK_BYTES, BLOCK_BYTES)) {
             return false;
         }
         logger.warn("copying {} to a new file, because part of it may not be durable", file);
@@ -43,17 +48,17 @@ final class LostWrites {
         return true;
     }
 
-    private static boolean isOnDisk(Path file, long from) throws IOException {
+    private static boolean isOnDisk(Path file, long from, int blockBytes) throws IOException {
         return Uninterrupted.run(() -> {
             try (DataFile cached = DISK.open(file, StandardOpenOption.READ);
                     FileChannel direct =
                             FileChannel.open(file, StandardOpenOption.READ, directIo());
                     Arena arena = Arena.ofConfined()) {
-                byte[] expected = new byte[BLOCK_BYTES];
-                ByteBuffer found = arena.allocate(BLOCK_BYTES, BLOCK_BYTES).asByteBuffer();
+                byte[] expected = new byte[blockBytes];
+                ByteBuffer found = arena.allocate(blockBytes, blockBytes).asByteBuffer();
                 long size = cached.size();
-                for (long at = from; at < size; at += BLOCK_BYTES) {
-                    int count = (int) Math.min(BLOCK_BYTES, size - at);
+                for (long at = from; at < size; at += blockBytes) {
+                    int count = (int) Math.min(blockBytes, size - at);
                     cached.read(expected, 0, count, at);
                     if (!read(direct, found, at, count)
                             || !found.equals(ByteBuffer.wrap(expected, 0, count))) {
