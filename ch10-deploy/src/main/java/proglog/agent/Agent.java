@@ -71,19 +71,24 @@ public final class Agent implements AutoCloseable {
 
     private static Agent start(AgentConfig config, List<SettingView> settings) throws IOException {
         Parts parts = new Parts();
+        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter());
+        Runnable openReplicas = logs.holdReplicas();
         try {
-            return start(config, settings, parts);
+            Agent agent = start(config, settings, logs, parts);
+            openReplicas.run();
+            return agent;
         } catch (IOException | RuntimeException failure) {
+            openReplicas.run(); // closing waits for the steps that are queued
             parts.close();
             throw failure;
         }
     }
 
-    private static Agent start(AgentConfig config, List<SettingView> settings, Parts parts)
+    private static Agent start(
+            AgentConfig config, List<SettingView> settings, NamedLogs logs, Parts parts)
             throws IOException {
         new DataDirectory(config.data()).prepare();
         StartFailure.requireFree(config.rpcBind());
-        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter());
         Security files =
                 parts.add(
                         Security.open(

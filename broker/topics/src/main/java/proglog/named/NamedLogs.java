@@ -53,6 +53,7 @@ public final class NamedLogs implements AutoCloseable {
     private final Agenda agenda = new Agenda();
     private final Catalogue catalogue = new Catalogue(agenda::wakeUp);
     private final DiskAdmission admission = new DiskAdmission();
+    private final Lanes lanes = new Lanes();
     private final Parts parts = new Parts();
     private final String zone;
     private final Duration replaceAfter;
@@ -100,6 +101,12 @@ public final class NamedLogs implements AutoCloseable {
         return new DefaultLogState(catalogue, admission).around(engine);
     }
 
+    /// Opens no replica until the result has run. A starting node first opens its ports: on busy
+    /// CPUs, the threads of its replicas would delay that one thread for most of the recovery.
+    public Runnable holdReplicas() {
+        return lanes.files().hold();
+    }
+
     /// Starts to host the replicas that belong on this node, at most `maxReplicas`. Returns the
     /// service for clients, which asks `rules` which partitions a caller may see.
     ///
@@ -138,7 +145,7 @@ public final class NamedLogs implements AutoCloseable {
                         admission,
                         telemetry,
                         backups::serve,
-                        new Lanes(),
+                        lanes,
                         new AtomicReference<>(""),
                         partition -> routes().groupPositions(partition),
                         agenda);

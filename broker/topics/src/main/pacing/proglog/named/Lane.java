@@ -36,6 +36,7 @@ final class Lane {
     private final List<Step> waiting = new ArrayList<>();
     private final Map<Thread, Long> running = new HashMap<>(); // with the time when its step began
     private int width;
+    private boolean isHeld;
     private long sortedNanos;
     private int sorted; // how many of the waiting steps are in the order of their urgency
 
@@ -63,6 +64,17 @@ final class Lane {
         }
         advance();
         return step.end();
+    }
+
+    /// Begins no step until the result has run.
+    synchronized Runnable hold() {
+        isHeld = true;
+        return () -> {
+            synchronized (this) {
+                isHeld = false;
+            }
+            advance();
+        };
     }
 
     /// Begins the steps for which there is room. A step that hangs makes room only with a call.
@@ -116,7 +128,8 @@ final class Lane {
 
     private Optional<Step> next() {
         long now = System.nanoTime();
-        if (waiting.isEmpty()
+        if (isHeld
+                || waiting.isEmpty()
                 || running.values().stream().filter(began -> now - began < patienceNanos).count()
                         >= width) {
             return Optional.empty();

@@ -46,6 +46,19 @@ final class LaneTest {
     }
 
     @Test
+    void aHeldLaneBeginsItsStepsOnlyAfterItsRelease() {
+        Lane lane = new Lane("test", 1, Duration.ofDays(1));
+        Runnable release = lane.hold();
+        add(lane, Urgency.NONE, "idle");
+        add(lane, Urgency.IN_USE, "in use");
+
+        release.run();
+
+        ScriptedNode.await(lane::isIdle);
+        assertThat(order).containsExactly("in use", "idle");
+    }
+
+    @Test
     void aStepThatHangsStopsNoOther() {
         Lane lane = new Lane("test", 1, Duration.ofMillis(20));
         var _ = lane.add(() -> Urgency.NONE, first::join);
