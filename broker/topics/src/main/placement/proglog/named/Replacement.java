@@ -44,6 +44,17 @@ record Replacement(CatalogueState after, List<String> stuck) {
         return new Replacement(placement.all(), stuck);
     }
 
+    /// Whether [#of] would change nothing, whatever the nodes report: each partition has all its
+    /// replicas on the `members` of the cluster.
+    static boolean isNeedless(CatalogueState all, List<String> members) {
+        int wanted = Math.min(Assignments.REPLICATION_FACTOR, members.size());
+        Predicate<CopyState> stays = one -> !one.getIsLeaving() && members.contains(one.getNode());
+        return all.getLogsMap().values().stream()
+                .map(LogState::getCopiesList)
+                .allMatch(
+                        replicas -> replicas.size() >= wanted && replicas.stream().allMatch(stays));
+    }
+
     private static boolean mayGrow(LogState partition, Placement placement) {
         List<CopyState> staying = Assignments.staying(partition);
         return staying.size() < Assignments.REPLICATION_FACTOR

@@ -59,23 +59,13 @@ final class Reassignments {
         }
     }
 
-    // Whether each partition has all its replicas on the nodes of the cluster.
     @SuppressWarnings("ReferenceEquality") // an unchanged catalogue is the same object
     private boolean isWhole(CatalogueState all) {
         List<String> members = reports.nodes().stream().map(ClusterNode::name).toList();
         if (all != checked || !members.equals(checkedMembers)) {
-            int wanted = Math.min(Assignments.REPLICATION_FACTOR, members.size());
             checked = all;
             checkedMembers = members;
-            isWhole =
-                    all.getLogsMap().values().stream()
-                            .allMatch(partition ->
-                                    partition.getCopiesCount() >= wanted
-                                            && partition.getCopiesList().stream()
-                                                    .allMatch(one ->
-                                                            !one.getIsLeaving()
-                                                                    && members.contains(
-                                                                            one.getNode())));
+            isWhole = Replacement.isNeedless(all, members);
         }
         return isWhole && stuck.isEmpty();
     }
