@@ -145,6 +145,7 @@ final class Cleaner {
     private boolean step(CleanupPolicy policy, Optional<CompactedPart> part, Runnable pace)
             throws IOException {
         List<?> seen = seen(policy);
+        Instant began = clock.instant();
         OffsetRange visible = state.records().offsets();
         long cleanEnd = part.map(one -> one.offsets().next()).orElse(0L);
         long retained = part.isPresent() ? retention.check(policy, part.get()) : 0;
@@ -190,6 +191,10 @@ final class Cleaner {
                                                 Optional.of(dirty)
                                                         .filter(_ -> isDirty)
                                                         .map(this::age),
+                                                isDirty
+                                                        ? Duration.between(
+                                                                state.lastAppend(), began)
+                                                        : Duration.ZERO,
                                                 part)));
         return false;
     }

@@ -16,9 +16,11 @@ record CleaningTimes(CleanupPolicy policy, Instant now) {
     private static final Duration RETRY = Duration.ofSeconds(10);
 
     /// @param dirtyAge the age of the first dirty record, if there is one
-    Optional<Instant> next(Optional<Duration> dirtyAge, Optional<CompactedPart> part) {
+    /// @param quiet for how long nothing had been appended when the cleaner's step began
+    Optional<Instant> next(
+            Optional<Duration> dirtyAge, Duration quiet, Optional<CompactedPart> part) {
         return Stream.of(
-                        dirtyAge.map(this::ofDirt),
+                        dirtyAge.map(age -> ofDirt(age, quiet)),
                         part.flatMap(this::ofTombstones),
                         part.flatMap(this::ofRetention))
                 .flatMap(Optional::stream)
@@ -26,13 +28,14 @@ record CleaningTimes(CleanupPolicy policy, Instant now) {
                 .min(Comparator.naturalOrder());
     }
 
-    // With a minimum lag, more and more records become old enough.
-    private Duration ofDirt(Duration age) {
+    // With a minimum lag, more and more records become old enough, until all are.
+    private Duration ofDirt(Duration age, Duration quiet) {
         Duration lag = near(policy.minLag());
         Duration slack = lag.dividedBy(CleanupPolicy.SLACK);
+        boolean isRipening = age.compareTo(lag) >= 0 && quiet.compareTo(lag.plus(slack)) <= 0;
         return Stream.of(
                         lag,
-                        age.compareTo(lag) < 0 ? lag.plus(slack) : age.plus(slack),
+                        isRipening ? age.plus(slack) : lag.plus(slack),
                         lag.plus(near(policy.segmentAge())),
                         lag.plus(near(policy.longestDirt())),
                         near(policy.maxLag()))
