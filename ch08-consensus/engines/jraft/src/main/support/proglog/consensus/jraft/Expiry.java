@@ -45,6 +45,7 @@ final class Expiry {
     private final Quiescence quiescence;
     private final AtomicLong causes = new AtomicLong(); // for another check
     private volatile long settledCauses; // at the beginning of the last check, if it left no work
+    private volatile long settledNext; // the index of the next entry at that check
     private volatile Optional<Instant> nextExpiry = Optional.empty(); // by the same check
     private final ReentrantLock checking = new ReentrantLock();
     private Optional<Runnable> stopTimer = Optional.empty(); // guarded by this
@@ -125,8 +126,10 @@ final class Expiry {
         }
     }
 
+    // The check of new entries may be late, because all groups share its threads.
     private boolean isSettled() {
-        return settledCauses == causes.get();
+        long now = causes.get();
+        return now == 0 || (settledCauses == now && settledNext == log.nextIndex());
     }
 
     /// When time alone gives it work again, by its last check that left none.
@@ -225,6 +228,7 @@ final class Expiry {
                                     due.isAfter(now)
                                             ? due
                                             : now.plus(AgeLimit.period(settings.retainAge())));
+            settledNext = next;
             settledCauses = seenCauses;
         } catch (CommitLogException failure) { // the member stays awake
             logger.debug("the age of the records is unknown", failure);

@@ -60,6 +60,23 @@ final class ExpiryChecksTest {
     }
 
     @Test
+    void keepsItsMemberAwakeUntilItHasCheckedTheLastEntry() {
+        limitAge(log, Duration.ofDays(1));
+        Quiescence quiescence = new Quiescence();
+        Expiry expiry = new Expiry(log, room(PLENTY), steps, quiescence);
+        expiry.startIfLimited();
+        expiry.close(); // so that the timer makes no check
+        check(expiry, 2);
+
+        Logs.append(log, 1, 1);
+        assertThat(quiescence.quiesce(Duration.ZERO)).isFalse();
+
+        check(expiry, 2);
+        assertThat(quiescence.quiesce(Duration.ZERO)).isTrue();
+        assertThat(expiry.nextExpiry()).isPresent();
+    }
+
+    @Test
     void deletesUntrimmedRecordsOnlyOnAFullDisk() {
         sealSegment(log, 1, 60);
         Logs.append(log, 1, 1);
