@@ -106,7 +106,7 @@ final class Reconciler {
         }
         awaitCatalogue();
         if (isTick) {
-            agenda.alarmed().forEach(id -> open(id).ifPresent(replica -> replica.rest().wake()));
+            agenda.alarmed().forEach(id -> open(id).ifPresent(replica -> replica.rest().onAlarm()));
             node.lanes().advance();
         }
         Agenda.Due due = agenda.take();

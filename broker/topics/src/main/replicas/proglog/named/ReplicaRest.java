@@ -23,6 +23,7 @@ final class ReplicaRest {
     private final Quiescence quiescence;
     private final long id;
     private long end; // at the last look
+    private boolean isAlarmEarly; // by the same look
     private volatile boolean hasAllPeers;
 
     ReplicaRest(ReplicaContext node, Replica replica) {
@@ -47,6 +48,16 @@ final class ReplicaRest {
         quiescence.wake();
     }
 
+    /// Wakes the replica for the work of its alarm. An early alarm only makes [#look] read the
+    /// clock.
+    void onAlarm() {
+        if (isAlarmEarly) {
+            node.agenda().add(id);
+        } else {
+            wake();
+        }
+    }
+
     /// Lets the replica rest or wakes it, and returns whether it rests.
     boolean look(LogState partition) {
         long before = end;
@@ -67,7 +78,8 @@ final class ReplicaRest {
                         .min(Comparator.naturalOrder());
         if (alarm.isPresent()) {
             Duration left = Duration.between(Instant.now(), alarm.get());
-            node.agenda().rest(id, left.compareTo(LATEST_ALARM) < 0 ? left : LATEST_ALARM);
+            isAlarmEarly = left.compareTo(LATEST_ALARM) > 0;
+            node.agenda().rest(id, isAlarmEarly ? LATEST_ALARM : left);
         } else {
             node.agenda().forget(id);
         }
