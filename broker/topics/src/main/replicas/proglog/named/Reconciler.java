@@ -2,7 +2,6 @@ package proglog.named;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
@@ -249,9 +250,11 @@ final class Reconciler {
     void handOver(boolean isForGood) {
         report.stop();
         node.reports().announce();
+        Map<Boolean, List<Replica>> resting =
+                replicas().stream().collect(Collectors.partitioningBy(Replica::isResting));
         CompletableFuture<?>[] transfers =
-                replicas().stream()
-                        .sorted(Comparator.comparing(Replica::isResting))
+                Stream.of(false, true)
+                        .flatMap(rests -> resting.getOrDefault(rests, List.of()).stream())
                         .map(replica -> replica.controller().handOver(replica.state()))
                         .toArray(CompletableFuture<?>[]::new);
         try {
