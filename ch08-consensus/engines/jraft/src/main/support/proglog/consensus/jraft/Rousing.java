@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
 import java.util.Optional;
 import proglog.consensus.Leadership;
@@ -11,6 +12,8 @@ import proglog.consensus.Leadership;
 ///
 /// @param term the latest that the member has heard of
 record Rousing(Quiescence quiescence, Leadership leadership, long term) {
+
+    private static final long LEADER_WAKES_MILLIS = 2_000;
 
     /// Wakes the member if `request` needs that. Returns why the member rejects the request, if it
     /// does.
@@ -21,7 +24,7 @@ record Rousing(Quiescence quiescence, Leadership leadership, long term) {
                 // The leader becomes quiescent only after its followers.
             }
             case ReadIndexRequest _ -> quiescence.wake();
-            case RequestVoteRequest vote when vote.getPreVote() && quiescence.isQuiescent() -> {
+            case RequestVoteRequest vote when vote.getPreVote() && missesNoHeartbeat() -> {
                 // A follower has not heard of its leader for long, and JRaft would let a member
                 // that is cut off from that leader depose it. A leader sends heartbeats again.
                 if (leadership.isSelf()) {
@@ -32,5 +35,11 @@ record Rousing(Quiescence quiescence, Leadership leadership, long term) {
             default -> quiescence.use();
         }
         return Optional.empty();
+    }
+
+    // A leader wakes only when it has learned that its follower has.
+    private boolean missesNoHeartbeat() {
+        return quiescence.isQuiescent()
+                || quiescence.wokeMillis() > Utils.monotonicMs() - LEADER_WAKES_MILLIS;
     }
 }
