@@ -214,6 +214,8 @@ public final class PeerNetwork implements AutoCloseable {
     public void close() {
         if (isGroup() && !isClosed) {
             groups.remove(group);
+        }
+        if (isGroup()) { // its member may have added a listener since an earlier call
             channels.values().forEach(PeerChannel::close);
         }
         isClosed = true;
