@@ -17,7 +17,6 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.google.protobuf.Message;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,9 +88,7 @@ final class PeerRpcClient implements RpcClient {
         replicators = Optional.of(group);
     }
 
-    // Until the leader's next check, a follower that has returned meanwhile would get no entries.
     private Runnable startSweeping() {
-        List.copyOf(missed).stream().filter(missed::remove).forEach(this::reached);
         return SharedTimer.every(Duration.ofMillis(SWEEP_MILLIS), this::sweep);
     }
 
@@ -161,11 +158,13 @@ final class PeerRpcClient implements RpcClient {
                                                 streams.to(to.toString(), group, listener)));
     }
 
+    // Until the leader's next check, a follower that has returned would get no entries.
     private void reached(Endpoint endpoint) {
-        if (quiescence.isQuiescent()) {
-            missed.add(endpoint);
-        } else {
-            Thread.ofVirtual().name("raft-replicator").start(() -> replicateTo(endpoint));
+        if (missed.add(endpoint)) {
+            quiescence.onceAwake(() -> {
+                missed.remove(endpoint);
+                Thread.ofVirtual().name("raft-replicator").start(() -> replicateTo(endpoint));
+            });
         }
     }
 
