@@ -127,7 +127,7 @@ record BrokerConfig(Topics topics, int autoCreated) {
                 throw Errors.INVALID_CONFIG.exception(
                         "Proglog cannot limit the rate of a reassignment: leave out --throttle, and"
                                 + " move few partitions at a time"
-                                + DevAdvice.choose("", ", or use proglog rebalance --throttle"));
+                                + DevAdvice.choose("", ", or use proglog rebalance --rate"));
             }
             throw Errors.INVALID_REQUEST.exception(
                     "a broker's settings cannot be changed while it runs; change those of a topic,"
