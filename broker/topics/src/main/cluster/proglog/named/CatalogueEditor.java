@@ -2,6 +2,7 @@ package proglog.named;
 
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -17,6 +18,8 @@ import proglog.consensus.PeerNetwork;
 import proglog.grpc.Failures;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
+import proglog.named.v1.Claim;
+import proglog.named.v1.Claims;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.ReadCatalogueRequest;
@@ -25,8 +28,14 @@ import proglog.named.v1.ReadCatalogueRequest;
 ///
 /// @param cluster the consensus of the default log
 /// @param network the group on which nodes serve `named.v1.Nodes`
+/// @param edits merges the edits of single partitions, which would else take a Raft entry each
+/// @param claims merges the claims that this node sends to the leader
 record CatalogueEditor(
-        Catalogue catalogue, Consensus<?> cluster, PeerNetwork network, CombinedEdits edits) {
+        Catalogue catalogue,
+        Consensus<?> cluster,
+        PeerNetwork network,
+        Combiner<PartitionEdit> edits,
+        Combiner<Claim> claims) {
 
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -34,7 +43,7 @@ record CatalogueEditor(
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
-        this(catalogue, cluster, network, new CombinedEdits());
+        this(catalogue, cluster, network, new Combiner<>(), new Combiner<>());
     }
 
     /// The catalogue with every change that was committed before this call.
@@ -125,15 +134,17 @@ record CatalogueEditor(
             String what, Function<CatalogueState, Optional<Change>> missing, Deadline asked) {
         Deadline deadline = asked.atMost(PATIENCE);
         boolean mayHaveChanged = false;
+        boolean hasApplied = false; // this node has just applied its own proposal
         while (true) {
             try {
-                CatalogueState all = current(deadline);
+                CatalogueState all = hasApplied ? catalogue.state() : current(deadline);
+                hasApplied = false;
                 Optional<Change> change = missing.apply(all);
                 if (change.isEmpty()) {
                     return all;
                 }
                 mayHaveChanged = true;
-                send(change.get(), deadline);
+                hasApplied = send(change.get(), deadline);
             } catch (CommitLogException failure) {
                 if (!deadline.pause(PAUSE)) {
                     throw mayHaveChanged
@@ -147,12 +158,53 @@ record CatalogueEditor(
 
     /// Applies `change` to `partition`, unless the partition was deleted or has a new generation.
     void edit(LogState partition, UnaryOperator<LogState> change) {
-        edits.make(
-                partition,
-                change,
-                wanted -> {
-                    var _ = edit(partition.getName(), wanted, false, Deadline.never());
+        commit(
+                List.of(
+                        new PartitionEdit(
+                                partition.getName(), Assignments.group(partition), change)));
+    }
+
+    private void commit(List<PartitionEdit> own) {
+        edits.commit(
+                own,
+                all -> {
+                    var _ =
+                            edit(
+                                    all.getFirst().name(),
+                                    now -> PartitionEdit.after(now, all),
+                                    false,
+                                    Deadline.never());
                 });
+    }
+
+    /// Stores a ticket of this node, and waits until this node's catalogue has the result.
+    ///
+    /// The leader makes the change. All founders of a partition claim at the same time, and of
+    /// their own changes only one would take effect in each round.
+    void claim(Claim own) {
+        Leadership now = cluster.leadership();
+        if (now.isSelf() || now.leader().isEmpty()) {
+            store(List.of(own));
+        } else {
+            claims.commit(List.of(own), all -> claimAt(now.leader().orElseThrow(), all));
+        }
+    }
+
+    private void claimAt(ClusterNode leader, List<Claim> all) {
+        try {
+            var _ =
+                    NodesGrpc.newBlockingStub(network.channel(leader.raftAddress()))
+                            .withDeadlineAfter(PATIENCE)
+                            .storeClaims(Claims.newBuilder().addAllClaims(all).build());
+            var _ = current(Deadline.never());
+        } catch (StatusRuntimeException _) { // the leader is of an earlier version, or is gone
+            store(all);
+        }
+    }
+
+    /// Stores the tickets of any nodes.
+    void store(List<Claim> all) {
+        commit(all.stream().map(PartitionEdit::of).toList());
     }
 
     private static Change change(CatalogueState before, CatalogueState after, boolean isOfTopic) {
@@ -173,16 +225,18 @@ record CatalogueEditor(
                 .build();
     }
 
-    private void send(Change change, Deadline deadline) {
+    // Returns whether this node leads.
+    private boolean send(Change change, Deadline deadline) {
         Leadership now = cluster.leadership();
         if (now.isSelf()) {
             propose(change, deadline);
-            return;
+            return true;
         }
         ClusterNode leader =
                 now.leader().orElseThrow(() -> new LogUnavailableException("no node leads"));
         try {
             var _ = calls(leader, deadline).propose(change);
+            return false;
         } catch (StatusRuntimeException failure) {
             throw Failures.of(failure);
         }

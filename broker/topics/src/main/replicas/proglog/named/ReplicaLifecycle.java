@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
 import proglog.Deadline;
+import proglog.named.v1.Claim;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
@@ -48,8 +49,8 @@ final class ReplicaLifecycle {
     /// The last step has failed, and the next one is due at `retry`.
     private record Failed(String problem, Deadline retry) implements State {}
 
-    /// The files have a `ticket` that the catalogue lacks. The step goes on in another lane.
-    private record Claiming(LogState partition, long ticket) implements State {}
+    /// The files have a ticket that the catalogue lacks. The step goes on in another lane.
+    private record Claiming(Claim claim) implements State {}
 
     /// No step is due while the catalogue has `partition`.
     private record Waiting(LogState partition) implements State {}
@@ -209,7 +210,7 @@ final class ReplicaLifecycle {
         if (replica.getPhase() == Phase.PHASE_SEED) {
             seed(partition, replica);
         } else if (!isClaimed && !replica.getIsLeaving()) {
-            return new Claiming(partition, ticket(replica));
+            return new Claiming(PartitionEdit.claim(partition, replica, ticket(replica)));
         } else if (isClaimed && replica.getPhase() != Phase.PHASE_FENCED) {
             return open(partition, replica);
         } else {
@@ -228,21 +229,7 @@ final class ReplicaLifecycle {
     }
 
     private void claim(Claiming claiming) {
-        long ticket = claiming.ticket();
-        node.editor()
-                .edit(
-                        claiming.partition(),
-                        now ->
-                                Assignments.with(
-                                        now,
-                                        node.name(),
-                                        replica -> {
-                                            if (replica.getTicket() != 0
-                                                    && replica.getTicket() != ticket) {
-                                                replica.setPhase(Phase.PHASE_FENCED);
-                                            }
-                                            replica.setTicket(ticket);
-                                        }));
+        node.editor().claim(claiming.claim());
         become(new Closed());
     }
 

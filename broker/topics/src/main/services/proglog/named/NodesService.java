@@ -5,6 +5,7 @@ import proglog.LogUnavailableException;
 import proglog.grpc.LogService;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
+import proglog.named.v1.Claims;
 import proglog.named.v1.DrainRequest;
 import proglog.named.v1.GroupDeletion;
 import proglog.named.v1.GroupPage;
@@ -135,6 +136,19 @@ final class NodesService extends NodesGrpc.NodesImplBase {
                         throw new IllegalArgumentException("this node does not know such a change");
                     }
                     routes.node().editor().propose(change, LogService.deadline());
+                    return Proposed.getDefaultInstance();
+                });
+    }
+
+    @Override
+    public void storeClaims(Claims claims, StreamObserver<Proposed> responses) {
+        Calls.respond(
+                responses,
+                () -> {
+                    if (!routes.node().editor().cluster().leadership().isSelf()) {
+                        throw new LogUnavailableException("this node does not lead");
+                    }
+                    routes.node().editor().store(claims.getClaimsList());
                     return Proposed.getDefaultInstance();
                 });
     }
