@@ -46,6 +46,7 @@ final class Reconciler {
     private boolean isClosed; // guarded by this
     // By its thread.
     private final Placed placed;
+    private final Backlog backlog = new Backlog(MAX_PAUSE);
     private final Set<Long> leaderless = new HashSet<>(); // or not open yet
     private final Set<Long> inLine = new HashSet<>(); // that wait for their turn as candidates
     private Deadline tick = Deadline.after(Duration.ZERO);
@@ -54,6 +55,7 @@ final class Reconciler {
     private List<ClusterNode> nodes = List.of();
     private CatalogueState all = CatalogueState.getDefaultInstance();
     private boolean hasSwept;
+    private boolean isNews; // whether other nodes should hear of this pass at once
 
     /// @param replaceAfter the setting of that name
     Reconciler(ReplicaContext node, Duration replaceAfter) {
@@ -73,7 +75,7 @@ final class Reconciler {
     /// The thread's main loop.
     void run() throws InterruptedException {
         while (true) {
-            while (isCurrent && node.isIdle()) {
+            while (isCurrent && node.isIdle() && backlog.isEmpty()) {
                 var _ = agenda.await(Duration.ofDays(1));
             }
             try {
@@ -84,10 +86,11 @@ final class Reconciler {
                 Thread.sleep(MAX_PAUSE);
             }
             // While many replicas change, their events share a pass and a report.
-            Duration pause = PAUSE_PER_LEADERLESS.multipliedBy(leaderless.size());
+            Duration pause =
+                    PAUSE_PER_LEADERLESS.multipliedBy(backlog.isEmpty() ? leaderless.size() : 0);
             Thread.sleep(pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE);
             Deadline next = isElecting() ? electionTick : tick;
-            var _ = agenda.await(Duration.ofNanos(next.remainingNanos()));
+            var _ = agenda.await(Duration.ofNanos(backlog.isEmpty() ? next.remainingNanos() : 0));
         }
     }
 
@@ -113,17 +116,11 @@ final class Reconciler {
         Agenda.Due due = agenda.take();
         Set<Long> ids = changes(due);
         ids.addAll(isTick ? agenda.awake() : isElectionTick ? inLine : Set.of());
-        boolean isNews = false;
+
+        isNews = false;
         int before = leaderless.size();
-        for (long id : ids) {
-            try {
-                isNews |= look(id);
-            } catch (RuntimeException failure) { // it must not keep the others waiting
-                logger.debug("a replica could not be reconciled", failure);
-                agenda.awake().add(id);
-            }
-        }
-        agenda.done(due);
+        backlog.pass(ids, this::isInUse, this::attempt, () -> agenda.done(due));
+
         if (leaderless.size() != before) {
             report.countLeaderless(leaderless.size());
         }
@@ -137,6 +134,19 @@ final class Reconciler {
             reassignments.look(all);
         }
         sweep();
+    }
+
+    private boolean isInUse(long id) {
+        return placed.find(id).map(node::urgency).equals(Optional.of(Urgency.IN_USE));
+    }
+
+    private void attempt(long id) {
+        try {
+            isNews |= look(id);
+        } catch (RuntimeException failure) { // it must not keep the others waiting
+            logger.debug("a replica could not be reconciled", failure);
+            agenda.awake().add(id);
+        }
     }
 
     // After a start the node replays old commands. Acting on those would delete files.
