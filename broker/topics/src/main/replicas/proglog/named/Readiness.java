@@ -28,6 +28,8 @@ final class Readiness {
 
     private static final Duration NEW_PARTITION = Duration.ofMinutes(1);
     private static final Duration SIZES = Duration.ofSeconds(2);
+    private static final Duration RESULT = Duration.ofSeconds(1);
+    private static final int MANY = 100; // partitions that a check has to look at
     private static final int DETAILED = 5; // partitions in a problem; the others are counted
 
     private final ReplicaContext node;
@@ -36,7 +38,9 @@ final class Readiness {
     // Guarded by this. The generation of each partition, by its id, in which the node had or was
     // due a replica, or one has caught up.
     private final Map<Long, Integer> reliedOn = new HashMap<>();
-    private boolean hasPassed; // guarded by this, as the next two
+    private boolean hasPassed; // guarded by this, as the next four
+    private Optional<String> result = Optional.empty();
+    private Deadline resultExpires = Deadline.after(Duration.ZERO);
     private Descriptions sizes = new Descriptions(Map.of());
     private Deadline sizesExpire = Deadline.after(Duration.ZERO);
     private volatile String note = "";
@@ -47,8 +51,16 @@ final class Readiness {
         this.reports = node.reports();
     }
 
-    /// Why the node is not ready; empty if it is.
+    /// Why the node is not ready; empty if it is. While hundreds of partitions recover, a check
+    /// takes long. Its result then holds for a second, so that probes do not delay the recovery.
     synchronized Optional<String> problem() {
+        if (resultExpires.hasPassed()) {
+            result = check();
+        }
+        return result;
+    }
+
+    private Optional<String> check() {
         if (!reconciler.isCurrent()) {
             return Optional.of("this node has not loaded the catalogue yet");
         }
@@ -57,7 +69,10 @@ final class Readiness {
         List<String> stranded = new ArrayList<>();
         List<String> dependent = new ArrayList<>();
         Set<Long> held = new HashSet<>();
-        for (LogState partition : suspects(all, held)) {
+        boolean areFresh = reports.areFresh();
+        List<LogState> suspects = suspects(all, held, areFresh);
+        resultExpires = Deadline.after(suspects.size() > MANY ? RESULT : Duration.ZERO);
+        for (LogState partition : suspects) {
             Optional<CopyState> own = Assignments.on(partition, node.name());
             ReplicaSet replicas = reports.replicas(partition);
 
@@ -67,7 +82,7 @@ final class Readiness {
                 waiting.add(
                         partition.getName()
                                 + ": a later version has written it; upgrade this node");
-            } else if (isStranded(replicas, own)) {
+            } else if (areFresh && isStranded(replicas, own)) {
                 stranded.add(partition.getName());
             } else if (reason.isPresent()) {
                 waiting.add("%s: %s".formatted(partition.getName(), reason.get()));
@@ -83,8 +98,7 @@ final class Readiness {
 
     // The partitions about which there may be something to say. A replica rests only when it votes,
     // has caught up and has a leader.
-    private List<LogState> suspects(CatalogueState all, Set<Long> held) {
-        boolean areFresh = reports.areFresh();
+    private List<LogState> suspects(CatalogueState all, Set<Long> held, boolean areFresh) {
         List<LogState> suspects = new ArrayList<>();
         for (LogState partition : all.getLogsMap().values()) {
             Optional<Replica> open = reconciler.open(partition);
@@ -171,7 +185,7 @@ final class Readiness {
     // A replica that is not a voter is itself a reason why its partition has no leader. It waits
     // for a node that is down, until that node has left the cluster.
     private boolean isStranded(ReplicaSet replicas, Optional<CopyState> own) {
-        if (replicas.hasLeader() || !reports.areFresh()) {
+        if (replicas.hasLeader()) {
             return false;
         }
         boolean lacksVote =
