@@ -226,6 +226,9 @@ final class VoterController {
 
     // The catalogue may be behind that of the last leader.
     private void changeVoters(LogState seen) {
+        if (!raft.leadership().isSelf()) { // deposed while the step waited in its lane
+            return;
+        }
         var _ = node.editor().current(Deadline.never());
         node.catalogue()
                 .current(seen)
