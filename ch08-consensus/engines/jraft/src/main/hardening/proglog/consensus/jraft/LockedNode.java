@@ -61,9 +61,7 @@ final class LockedNode extends NodeImpl {
     public boolean init(NodeOptions options) {
         JRaftOptions own = (JRaftOptions) options;
         quiescence = own.quiescence();
-        if (own.resources().isShared()) {
-            slowness = peer -> own.network().channel(peer.getEndpoint().toString()).patience();
-        }
+        slowness = peer -> own.network().channel(peer.getEndpoint().toString()).patience();
         boolean hasStarted =
                 ScopedValue.where(Quiescence.OF_NEW_TIMERS, quiescence)
                         .call(() -> super.init(options));
@@ -79,7 +77,7 @@ final class LockedNode extends NodeImpl {
     }
 
     // A leader that has just woken has not asked its followers yet. A node that is slow as a whole
-    // would make all leaders of shared groups step down. No read relies on this time.
+    // would make all its leaders step down. No read relies on this time.
     private long heardMillis(ReplicatorGroup group, PeerId peer) {
         return watches.stream().anyMatch(watch -> watch.vouchesFor(peer))
                 ? Utils.monotonicMs()
