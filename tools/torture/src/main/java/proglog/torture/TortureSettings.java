@@ -84,7 +84,8 @@ record TortureSettings(
     }
 
     PartitionBudget partitionBudget() {
-        return new PartitionBudget(logs + goal.partitions() + strain.idlePartitions());
+        return new PartitionBudget(
+                logs + goal.partitions() + strain.idlePartitions(), strain.busyPerCore());
     }
 
     /// The number of regular nodes when the cluster is largest.
