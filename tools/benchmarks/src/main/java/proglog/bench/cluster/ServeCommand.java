@@ -11,7 +11,7 @@ import proglog.bench.Ports;
 import proglog.cli.Main;
 
 /// `proglog serve` as the launcher of a checkout starts it: with that checkout's classes, JVM flags
-/// and ACL. Only the heap is set, to Kafka's default. Immutable.
+/// and ACL. Only the limit of the heap is set, to Kafka's default. Immutable.
 ///
 /// @param checkout the root of sources that are built
 public record ServeCommand(Path checkout) {
@@ -42,7 +42,7 @@ public record ServeCommand(Path checkout) {
         List<String> command = new ArrayList<>();
         command.add(BenchProcess.java());
         command.add("@" + checkout.resolve("tools/launcher/jvm.flags").toAbsolutePath());
-        command.addAll(List.of("-Xms1G", "-Xmx1G"));
+        command.add("-Xmx1G");
         command.addAll(List.of("-cp", BenchProcess.classPath(checkout, "ch10-deploy")));
         command.add(Main.class.getName());
         command.addAll(
