@@ -55,10 +55,19 @@ record CpuReading(long nanoTime, int processes, long ticks, Map<String, Long> co
 
     /// The mean percentage of a core that a JVM has used since `earlier`, without its compiler.
     double percentSince(CpuReading earlier) {
-        long used = ticks - earlier.ticks;
-        for (Map.Entry<String, Long> thread : compilerTicks.entrySet()) {
-            used -= thread.getValue() - earlier.compilerTicks.getOrDefault(thread.getKey(), 0L);
-        }
-        return 100 * Math.max(0, used) * TICK_NANOS / (nanoTime - earlier.nanoTime) / processes;
+        long used = Math.max(0, ticks - earlier.ticks - compilerTicksSince(earlier));
+        return 100 * used * TICK_NANOS / (nanoTime - earlier.nanoTime) / processes;
+    }
+
+    /// The compiler's percentage of the CPU time that the JVMs have used since `earlier`.
+    double compilerPercentSince(CpuReading earlier) {
+        return 100.0 * compilerTicksSince(earlier) / Math.max(1, ticks - earlier.ticks);
+    }
+
+    private long compilerTicksSince(CpuReading earlier) {
+        return compilerTicks.entrySet().stream()
+                .mapToLong(one ->
+                        one.getValue() - earlier.compilerTicks.getOrDefault(one.getKey(), 0L))
+                .sum();
     }
 }

@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
         description = {
             "Measures three nodes of Proglog and then three of Kafka, each without and with many"
                     + " idle partitions, and prints a table with Proglog's aims. A system takes"
-                    + " about five minutes, or three with --quick. Needs Linux."
+                    + " about ten minutes, or five with --quick. Needs Linux."
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {

@@ -6,7 +6,6 @@ import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -14,22 +13,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
+import proglog.Deadline;
 import proglog.bench.Await;
 import proglog.bench.Numbers;
 import proglog.bench.RawFiles;
 import proglog.bench.Samples;
 import proglog.bench.compare.others.ThreeBrokers;
 
-/// Measures one system, first without the idle partitions and then with them. Both halves have the
-/// same phases in the same order, so that each figure has a baseline from equally warm JVMs. For
-/// one thread only.
+/// Measures one system, first without the idle partitions and then with them. Each load begins when
+/// the JIT compiler has settled, so that its baseline is from equally warm JVMs. For one thread
+/// only.
 final class PartitionsRun {
 
     private static final int TURNS = 3;
     private static final int UNCOUNTED_CREATIONS = 3;
-    private static final double STEADY = 1.1;
-    private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
-    private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
+    private static final double WARM_COMPILER_PERCENT = 8;
+    private static final Duration WARM_UP_TURN = Duration.ofSeconds(4);
+    private static final Duration PROBE_PAUSE = Duration.ofMillis(200); // as for Kafka's ISRs
     private static final int PROBE_MILLIS = 5_000;
 
     private final ThreeBrokers brokers;
@@ -74,11 +74,10 @@ final class PartitionsRun {
         }
         phase(
                 "the busy partitions alone",
-                () -> load(plan.warmUp(), Metric.WRITES_FEW, Metric.P50_FEW, Metric.P99_FEW));
+                () -> load(Metric.WRITES_FEW, Metric.P50_FEW, Metric.P99_FEW));
         if (!phase("deleting the busy partitions", () -> topics.delete(busy.keySet()))) {
             return false;
         }
-        phase("creating topics on the empty cluster", () -> createMore(Metric.CREATE_FEW));
         phase("idle without partitions", () -> idle(Metric.IDLE_CPU_FEW));
         return true;
     }
@@ -89,11 +88,16 @@ final class PartitionsRun {
         }
         phase(
                 "the busy partitions beside the idle ones",
-                () -> load(plan.window(), Metric.WRITES_MANY, Metric.P50_MANY, Metric.P99_MANY));
+                () -> load(Metric.WRITES_MANY, Metric.P50_MANY, Metric.P99_MANY));
         phase("creating topics on the full cluster", () -> createMore(Metric.CREATE_MANY));
         phase("idle with all partitions", () -> idle(Metric.IDLE_CPU_MANY));
         phase("memory and files", this::weigh);
         phase("killing a node", this::killAndRestart);
+
+        // This baseline comes last, because only thousands of creations warm up their code.
+        if (phase("deleting all partitions", this::empty)) {
+            phase("creating topics on the empty cluster", () -> createMore(Metric.CREATE_FEW));
+        }
     }
 
     /// Runs `phase`, and returns whether it succeeded.
@@ -128,12 +132,21 @@ final class PartitionsRun {
         put(Metric.DISK, (footprint.diskKibibytes() - before) / plan.partitions());
     }
 
-    private void load(Duration warmUp, Metric rate, Metric median, Metric p99)
+    private void empty() throws IOException, InterruptedException {
+        topics.delete(plan.topics().keySet());
+        settle(Metric.CREATE_FEW);
+    }
+
+    private void load(Metric rate, Metric median, Metric p99)
             throws IOException, InterruptedException {
         try (Writes writes = Writes.connect(brokers, plan)) {
-            if (!warmUp(writes, warmUp)) {
-                notes.add("the rate was still rising before \"%s\"".formatted(rate.words()));
+            double compiler = warmUp(writes);
+            if (compiler > WARM_COMPILER_PERCENT) {
+                notes.add(
+                        "the JIT compiler still took %s %% of the nodes' CPU time before \"%s\""
+                                .formatted(Math.round(compiler), rate.words()));
             }
+
             progress.accept("  measuring");
             Duration turn = plan.window().dividedBy(TURNS);
             double[] rates = new double[TURNS];
@@ -148,26 +161,21 @@ final class PartitionsRun {
         }
     }
 
-    // Runs for `least`, and up to half as long again until the rate is steady. Returns whether it
-    // is.
-    private boolean warmUp(Writes writes, Duration least) throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        List<Double> rates = new ArrayList<>();
+    // Returns the compiler's percentage of the last turn. On a few cores, the rate is too noisy to
+    // show when it has stopped rising.
+    private double warmUp(Writes writes) throws IOException, InterruptedException {
+        Deadline limit = Deadline.after(plan.warmUp());
+        double compiler;
         do {
-            rates.add(writes.rate(WARM_UP_TURN));
+            CpuReading before = CpuReading.of(brokers.processes());
+            double rate = writes.rate(WARM_UP_TURN);
             var _ = writes.latencies(WARM_UP_TURN.dividedBy(4));
-        } while (RawFiles.seconds(start) < least.toSeconds() * (isSteady(rates) ? 1 : 1.5));
-        progress.accept(
-                "  warm-up, writes/s: "
-                        + String.join("; ", rates.stream().map(Numbers::show).toList()));
-        return isSteady(rates);
-    }
-
-    /// Whether neither of the last two `rates` is more than a tenth above the best one before them.
-    static boolean isSteady(List<Double> rates) {
-        int earlier = rates.size() - 2;
-        return earlier > 0
-                && Collections.max(rates) <= STEADY * Collections.max(rates.subList(0, earlier));
+            compiler = CpuReading.of(brokers.processes()).compilerPercentSince(before);
+            progress.accept(
+                    "  warming up: %s writes/s, and the compiler takes %s %%"
+                            .formatted(Numbers.show(rate), Math.round(compiler)));
+        } while (compiler > WARM_COMPILER_PERCENT && !limit.hasPassed());
+        return compiler;
     }
 
     private void createMore(Metric metric) throws IOException, InterruptedException {

@@ -54,9 +54,9 @@ record Plan(int partitions, int busy, Duration window, boolean isQuick) {
         return isQuick ? 5 : 11;
     }
 
-    /// The least time for which the load warms up JVMs that have just started.
+    /// The longest time for which a load warms up the JVMs.
     Duration warmUp() {
-        return Duration.ofSeconds(isQuick ? 20 : 60);
+        return Duration.ofSeconds(isQuick ? 20 : 180);
     }
 
     /// The limit of each wait for the cluster.

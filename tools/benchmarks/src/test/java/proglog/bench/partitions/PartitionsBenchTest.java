@@ -47,15 +47,9 @@ final class PartitionsBenchTest {
         var end = new CpuReading(10_000_000_000L, 3, 1_200, Map.of("old", 500L, "new", 40L));
 
         assertThat(end.percentSince(start)).isEqualTo(2);
+        assertThat(end.compilerPercentSince(start)).isEqualTo(70);
         assertThat(CpuReading.ticks("7 (a (b) c) S 1 7 7 0 -1 0 9 0 0 0 30 12 5 5 20"))
                 .isEqualTo(42);
-    }
-
-    @Test
-    void takesARateForSteadyOnceItHasStoppedRising() {
-        assertThat(PartitionsRun.isSteady(List.of(10.0, 10.0))).isFalse();
-        assertThat(PartitionsRun.isSteady(List.of(10.0, 12.0, 9.0))).isFalse();
-        assertThat(PartitionsRun.isSteady(List.of(10.0, 12.0, 9.0, 13.0))).isTrue();
     }
 
     @Test
