@@ -9,7 +9,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /// Runs steps of one kind, a limited number at a time, and the most urgent first. Thread-safe.
@@ -23,7 +22,7 @@ final class Lane {
     // For each waiting step, so that sorting takes a small part of the time.
     private static final long SORT_PAUSE_NANOS = 200_000;
 
-    private static final long PROBE_NANOS = 100_000;
+    private static final Duration LONGEST_PROBE = Duration.ofSeconds(1);
     private static final long LATE_NANOS = Duration.ofMillis(50).toNanos();
 
     private record Step(Supplier<Urgency> urgency, Runnable work, CompletableFuture<Void> end) {}
@@ -44,8 +43,9 @@ final class Lane {
         this(name, width, width, patience);
     }
 
-    /// A lane for steps that need the CPUs. It narrows while threads wait long for a CPU, because
-    /// then more of them would only delay the node's heartbeats and probes.
+    /// A lane for steps that need the CPUs. After each step its thread queues up behind the node's
+    /// requests, which run on virtual threads. While that takes long the lane narrows, because more
+    /// steps would only delay those requests.
     Lane(String name, int narrowest, int widest, Duration patience) {
         this.name = name;
         this.narrowest = narrowest;
@@ -111,7 +111,11 @@ final class Lane {
 
     private void adapt() {
         long before = System.nanoTime();
-        LockSupport.parkNanos(PROBE_NANOS);
+        try {
+            var _ = Thread.ofVirtual().name(name).start(() -> {}).join(LONGEST_PROBE);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         boolean isLate = System.nanoTime() - before > LATE_NANOS;
         synchronized (this) {
             width = Math.clamp(isLate ? width / 2 : width + 1, narrowest, widest);
