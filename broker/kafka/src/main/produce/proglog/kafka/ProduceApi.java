@@ -102,10 +102,11 @@ final class ProduceApi {
                         result.attempt(() -> {
                             check(asked);
                             connection.caller().requireOnTopic(name, Action.PRODUCE);
-                            Partition led = KafkaErrors.led(topics, name, sent.index());
                             LogState partition =
                                     topics.partition(name, sent.index())
                                             .orElseThrow(() -> KafkaErrors.unknown(topics));
+                            topics.expectAppend(partition);
+                            Partition led = KafkaErrors.led(topics, name, sent.index());
                             Append append = new Append(partition, led, asked, connection, result);
                             var _ =
                                     result.attempt(
