@@ -71,7 +71,6 @@ final class Readiness {
         Set<Long> held = new HashSet<>();
         boolean areFresh = reports.areFresh();
         List<LogState> suspects = suspects(all, held, areFresh);
-        resultExpires = Deadline.after(suspects.size() > MANY ? RESULT : Duration.ZERO);
         for (LogState partition : suspects) {
             Optional<CopyState> own = Assignments.on(partition, node.name());
             ReplicaSet replicas = reports.replicas(partition);
@@ -93,6 +92,7 @@ final class Readiness {
         reliedOn.keySet().retainAll(held);
         hasPassed |= waiting.isEmpty();
         note = note(stranded, dependent);
+        resultExpires = Deadline.after(suspects.size() > MANY ? RESULT : Duration.ZERO);
         return waiting.isEmpty() ? Optional.empty() : Optional.of(summary(waiting));
     }
 
