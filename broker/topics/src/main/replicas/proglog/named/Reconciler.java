@@ -46,7 +46,7 @@ final class Reconciler {
     private boolean isClosed; // guarded by this
     // By its thread.
     private final Placed placed;
-    private final Backlog backlog = new Backlog(MAX_PAUSE);
+    private final Passes passes = new Passes(MAX_PAUSE);
     private final Set<Long> leaderless = new HashSet<>(); // or not open yet
     private final Set<Long> inLine = new HashSet<>(); // that wait for their turn as candidates
     private Deadline tick = Deadline.after(Duration.ZERO);
@@ -75,7 +75,7 @@ final class Reconciler {
     /// The thread's main loop.
     void run() throws InterruptedException {
         while (true) {
-            while (isCurrent && node.isIdle() && backlog.isEmpty()) {
+            while (isCurrent && node.isIdle() && passes.areDone()) {
                 var _ = agenda.await(Duration.ofDays(1));
             }
             try {
@@ -87,10 +87,10 @@ final class Reconciler {
             }
             // While many replicas change, their events share a pass and a report.
             Duration pause =
-                    PAUSE_PER_LEADERLESS.multipliedBy(backlog.isEmpty() ? leaderless.size() : 0);
+                    PAUSE_PER_LEADERLESS.multipliedBy(passes.areDone() ? leaderless.size() : 0);
             Thread.sleep(pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE);
             Deadline next = isElecting() ? electionTick : tick;
-            var _ = agenda.await(Duration.ofNanos(backlog.isEmpty() ? next.remainingNanos() : 0));
+            var _ = agenda.await(Duration.ofNanos(passes.areDone() ? next.remainingNanos() : 0));
         }
     }
 
@@ -119,7 +119,7 @@ final class Reconciler {
 
         isNews = false;
         int before = leaderless.size();
-        backlog.pass(ids, this::isInUse, this::attempt, () -> agenda.done(due));
+        passes.make(ids, this::isInUse, this::attempt, () -> agenda.done(due));
 
         if (leaderless.size() != before) {
             report.countLeaderless(leaderless.size());

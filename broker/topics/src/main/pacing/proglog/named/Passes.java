@@ -11,13 +11,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import proglog.Deadline;
 
-/// The partitions that the reconciler has taken from the [Agenda], and has not looked at yet. Not
+/// The reconciler's passes over the partitions that it has taken from the [Agenda]. Not
 /// thread-safe.
 ///
 /// On busy CPUs, a look at each of a thousand partitions takes seconds, and a partition needs
 /// several looks until it has a leader. So a pass ends early, and the next one begins with the
 /// partitions in use.
-final class Backlog {
+final class Passes {
 
     /// A pass looks at so many partitions, however long that takes.
     static final int FEW = 64;
@@ -30,7 +30,7 @@ final class Backlog {
     private long added;
 
     /// @param slice how long a pass may take
-    Backlog(Duration slice) {
+    Passes(Duration slice) {
         this.slice = slice;
     }
 
@@ -38,7 +38,7 @@ final class Backlog {
     ///
     /// @param isUrgent whether one of `ids` goes before all others
     /// @param whenDone runs once `look` has had all `ids`, and all that were added before
-    void pass(Collection<Long> ids, LongPredicate isUrgent, LongConsumer look, Runnable whenDone) {
+    void make(Collection<Long> ids, LongPredicate isUrgent, LongConsumer look, Runnable whenDone) {
         additions.add(new Addition(++added, whenDone));
         ids.forEach(id -> waiting.putIfAbsent(id, added));
         for (long id : waiting.size() > FEW ? ids : List.<Long>of()) {
@@ -59,7 +59,8 @@ final class Backlog {
         }
     }
 
-    boolean isEmpty() {
+    /// Whether no partition waits for a look.
+    boolean areDone() {
         return waiting.isEmpty();
     }
 }
