@@ -197,7 +197,8 @@ record CatalogueEditor(
                             .withDeadlineAfter(PATIENCE)
                             .storeClaims(Claims.newBuilder().addAllClaims(all).build());
             var _ = current(Deadline.never());
-        } catch (StatusRuntimeException _) { // the leader is of an earlier version, or is gone
+        } catch (StatusRuntimeException _) {
+            // The leader is of an earlier version, gone or slow. A repeated claim does nothing.
             store(all);
         }
     }
