@@ -105,8 +105,7 @@ final class ProduceApi {
                             LogState partition =
                                     topics.partition(name, sent.index())
                                             .orElseThrow(() -> KafkaErrors.unknown(topics));
-                            topics.expectAppend(partition);
-                            Partition led = KafkaErrors.led(topics, name, sent.index());
+                            Partition led = led(partition);
                             Append append = new Append(partition, led, asked, connection, result);
                             var _ =
                                     result.attempt(
@@ -133,6 +132,14 @@ final class ProduceApi {
                 ProduceResult.requireStored(response);
             }
         });
+    }
+
+    private Partition led(LogState partition) {
+        Optional<Partition> led = topics.admin().awaitLed(partition);
+        if (led.isEmpty()) {
+            topics.expectAppend(partition);
+        }
+        return led.orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
     }
 
     private static void check(ProduceRequestData asked) {

@@ -265,9 +265,7 @@ public final class Topics {
     /// Notes that a producer has records for `partition`. If the partition has no leader, it then
     /// recovers before those that are only listed in metadata.
     public void expectAppend(LogState partition) {
-        if (routes.leading(partition).isEmpty()) {
-            var _ = routes.leaderForClient(partition, Urgency.IN_USE);
-        }
+        var _ = routes.leaderForClient(partition, Urgency.IN_USE);
     }
 
     /// The in-sync replicas (ISR) of `partition`: healthy voters that keep up with the leader.
