@@ -60,8 +60,8 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
                                 left.size() == 1 ? "has" : "have",
                                 tolerance(),
                                 hasMajority()
-                                        ? "move the replica with proglog log move, after adding a"
-                                                + " node if none is free"
+                                        ? "bring the node back, or move the replica with proglog"
+                                                + " log move, after adding a node if none is free"
                                         : "bring a node back, or see proglog log recover"));
     }
 

@@ -114,7 +114,9 @@ final class RisksTest {
         zones.remove("c");
 
         assertThat(risks()).containsOnlyKeys(Reason.NODE_LEFT);
-        assertThat(risks().get(Reason.NODE_LEFT)).startsWith("c has left the cluster");
+        assertThat(risks().get(Reason.NODE_LEFT))
+                .startsWith("c has left the cluster")
+                .contains("bring the node back, or move");
     }
 
     @Test
