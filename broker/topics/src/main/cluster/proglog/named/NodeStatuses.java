@@ -57,6 +57,9 @@ final class NodeStatuses {
 
         /// A node has changed in a way that may concern any of its replicas.
         default void nodeChanged() {}
+
+        /// A node has opened its replicas and held their elections.
+        default void nodeRecovered() {}
     }
 
     /// @param askedNanos the report is no older
@@ -219,16 +222,14 @@ final class NodeStatuses {
         kafkaAddresses.put(node, report.getKafkaAddr());
         if (before == null || !condition(before.report()).equals(condition(report))) {
             listener.nodeChanged();
+        } else if (before.report().getIsOpening() && !report.getIsOpening()) {
+            listener.nodeRecovered();
         }
         listener.reported(node, update.changed(), askedNanos);
     }
 
     private static List<?> condition(NodeReport report) {
-        return List.of(
-                report.getEpoch(),
-                report.getFormat(),
-                report.getIsStopping(),
-                report.getIsOpening());
+        return List.of(report.getEpoch(), report.getFormat(), report.getIsStopping());
     }
 
     // If a busy node counted as down, the partitions that it leads would all hold elections, and

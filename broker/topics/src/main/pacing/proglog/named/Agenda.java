@@ -4,6 +4,7 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,9 +23,11 @@ final class Agenda implements NodeStatuses.Listener {
     private final Set<Long> changed = ConcurrentHashMap.newKeySet();
     private final Set<Long> awake = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean haveAllChanged = new AtomicBoolean();
+    private final AtomicBoolean hasNodeRecovered = new AtomicBoolean();
     private final Map<Long, Urgency> urgent = new ConcurrentHashMap<>();
     private final Map<String, Long> heard = new ConcurrentHashMap<>(); // by node
     private final Alarms alarms = new Alarms(); // for the reconciler's thread
+    private final Set<Long> deferred = new HashSet<>(); // the same
     private volatile Map<String, Long> handled = Map.of(); // written by that thread
 
     /// What a pass has to look at.
@@ -62,6 +65,18 @@ final class Agenda implements NodeStatuses.Listener {
     @Override
     public void nodeChanged() {
         addAll();
+    }
+
+    @Override
+    public void nodeRecovered() {
+        hasNodeRecovered.set(true);
+        wakeUp();
+    }
+
+    /// Adds the partition when a node has recovered, even if that was during the present pass. The
+    /// replica may rest meanwhile. For the reconciler's thread.
+    void addAfterRecovery(long id) {
+        deferred.add(id);
     }
 
     /// Makes the partition at least so urgent, until its replica rests.
@@ -125,6 +140,10 @@ final class Agenda implements NodeStatuses.Listener {
         boolean isAll = haveAllChanged.getAndSet(false);
         Set<Long> taken = new TreeSet<>();
         changed.removeIf(taken::add);
+        if (hasNodeRecovered.getAndSet(false) || isAll) {
+            taken.addAll(deferred);
+            deferred.clear();
+        }
         return new Due(isAll, taken, before);
     }
 

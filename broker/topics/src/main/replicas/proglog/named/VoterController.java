@@ -110,10 +110,11 @@ final class VoterController {
             voters = raft.nodes();
             votersAtIndex = voters.isEmpty() ? -1 : JRaftGroups.lastIndex(raft);
         }
-        boolean mayReturn =
-                now.isSelf()
-                        && !partition.getCopies(0).getNode().equals(node.name())
-                        && reports.replicas(partition).isPreferredLeaderSettled();
+        boolean standsIn = now.isSelf() && !partition.getCopies(0).getNode().equals(node.name());
+        boolean mayReturn = standsIn && reports.replicas(partition).isPreferredLeaderSettled();
+        if (standsIn && !mayReturn) {
+            node.agenda().addAfterRecovery(partition.getId());
+        }
         steady =
                 mayReturn ? steady.or(() -> Optional.of(Deadline.after(STEADY))) : Optional.empty();
         catchUp.look(

@@ -40,6 +40,17 @@ final class AgendaTest {
     }
 
     @Test
+    void aRecoveryDuringAPassBringsBackAPartitionThatRestsAfterIt() {
+        agenda.nodeRecovered();
+        agenda.addAfterRecovery(1);
+        agenda.forget(1);
+        assertThat(agenda.take().changed()).containsExactly(1L);
+
+        agenda.nodeRecovered();
+        assertThat(agenda.take().changed()).isEmpty();
+    }
+
+    @Test
     void urgencyOnlyGrowsUntilTheReplicaRests() {
         agenda.raise(1, Urgency.IN_USE);
         agenda.raise(1, Urgency.ASKED);

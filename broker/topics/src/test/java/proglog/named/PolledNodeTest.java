@@ -86,9 +86,13 @@ final class PolledNodeTest {
         });
     }
 
-    // A request is sent only after the one before it has ended.
     private void fail(NodeStatuses statuses, Status status) {
-        response = reply -> reply.onError(status.asException());
+        respond(statuses, reply -> reply.onError(status.asException()));
+    }
+
+    // A request is sent only after the one before it has ended.
+    private void respond(NodeStatuses statuses, Consumer<StreamObserver<NodeReport>> next) {
+        response = next;
         int before = requests.get();
         pollUntil(statuses, () -> requests.get() >= before + 2);
     }
@@ -127,6 +131,24 @@ final class PolledNodeTest {
         assertThat(statuses.zone("n50000")).isEqualTo("west");
         assertThat(statuses.zone("b")).isEqualTo("east");
         assertThat(statuses.format("n50000")).contains(2);
+    }
+
+    @Test
+    void aNodeThatOpensReplicasConcernsOnlyThePartitionsThatWaitForIt() {
+        NodeStatuses statuses = statuses(Duration.ofHours(1));
+        respond(statuses, response); // the listener must not hear that `b` has come up
+        Agenda agenda = new Agenda();
+        statuses.listen(agenda);
+        agenda.addAfterRecovery(7);
+
+        respond(statuses, responseWith(NodeReport.newBuilder().setIsOpening(true)));
+        Agenda.Due during = agenda.take();
+        respond(statuses, responseWith(NodeReport.newBuilder()));
+        Agenda.Due after = agenda.take();
+
+        assertThat(List.of(during, after)).noneMatch(Agenda.Due::haveAllChanged);
+        assertThat(during.changed()).isEmpty();
+        assertThat(after.changed()).containsExactly(7L);
     }
 
     @Test

@@ -158,6 +158,22 @@ final class ReconcilerTest {
     }
 
     @Test
+    void onlyALeaderThatStandsInWaitsForTheRecoveryOfANode() throws IOException {
+        Replica preferred = open(node.create(1, "a"));
+        Replica standIn = open(node.create(2, "b", "a"));
+        lookUntil(() -> preferred.partition().leads() && standIn.partition().leads());
+        lookUntil(() -> !standIn.controller().isOrphaned()); // its opening has ended
+        node.agenda.addAll();
+        reconciler.look();
+        reconciler.close(); // the replicas cause no more events
+        var _ = node.agenda.take();
+
+        node.agenda.nodeRecovered();
+
+        assertThat(node.agenda.take().changed()).containsExactly(2L);
+    }
+
+    @Test
     void tellsOtherNodesThatItStops() {
         assertThat(report().getIsStopping()).isFalse();
         reconciler.handOver(false);
