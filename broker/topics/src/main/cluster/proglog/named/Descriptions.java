@@ -40,6 +40,11 @@ record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<Stri
         return Optional.ofNullable(responses.get(node)).flatMap(NodeStatuses.Response::report);
     }
 
+    /// All that any description depends on, besides its reader and [ReplicaSet#basis].
+    List<?> basis() {
+        return Risks.basis(responses.keySet(), zones(), this::report);
+    }
+
     /// Sorted by name.
     List<LogInfo> of(Collection<LogState> partitions) {
         return partitions.stream()

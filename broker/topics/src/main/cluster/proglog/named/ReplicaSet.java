@@ -40,6 +40,12 @@ record ReplicaSet(
         return partition.getCopiesList().stream().map(replica -> report(replica.getNode()));
     }
 
+    /// All that a judgement of these replicas depends on, besides [Risks#basis]. It is equal for as
+    /// long as none of that changes.
+    List<?> basis() {
+        return List.of(partition, all().toList());
+    }
+
     boolean hasLeader() {
         return all().anyMatch(CopyReport::getLeads);
     }

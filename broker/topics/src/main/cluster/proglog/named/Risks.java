@@ -2,10 +2,12 @@ package proglog.named;
 
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import proglog.named.v1.CopyState;
@@ -33,6 +35,23 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /// All that the judgement of any partition depends on, besides [ReplicaSet#basis]. It is equal
+    /// for as long as none of that changes.
+    static List<?> basis(
+            Collection<String> nodes,
+            Map<String, String> zones,
+            Function<String, Optional<NodeReport>> reports) {
+        Map<String, Optional<List<Boolean>>> states = new HashMap<>();
+        for (String node : zones.keySet()) { // each node that has reported
+            states.put(node, reports.apply(node).map(Risks::flags));
+        }
+        return List.of(List.copyOf(nodes), Map.copyOf(zones), states);
+    }
+
+    private static List<Boolean> flags(NodeReport node) {
+        return List.of(node.getIsStopping(), node.getIsDraining(), node.getIsMarkedDraining());
     }
 
     /// For each reason that holds, a sentence with what to do. Empty for a sound partition.

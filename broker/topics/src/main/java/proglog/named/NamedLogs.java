@@ -141,6 +141,7 @@ public final class NamedLogs implements AutoCloseable {
                         new JRaftGroups(config, admission.defaultLog(), disk::rejection),
                         editor,
                         reports,
+                        new Listing(),
                         disk,
                         admission,
                         telemetry,
@@ -277,8 +278,8 @@ public final class NamedLogs implements AutoCloseable {
     /// All partitions, sorted by name. Fails without a majority of the nodes.
     public List<LogInfo> list(Deadline deadline) {
         ReplicaContext node = routes().node();
-        var all = node.editor().current(deadline).getLogsMap().values();
-        return all.isEmpty() ? List.of() : Descriptions.ask(node.reports()).of(all);
+        var all = node.editor().current(deadline).getLogsMap();
+        return all.isEmpty() ? List.of() : node.listing().of(all, Descriptions.ask(node.reports()));
     }
 
     /// Lists all partitions. Without a majority, returns the latest known list, marked as stale.
@@ -289,11 +290,10 @@ public final class NamedLogs implements AutoCloseable {
     /// The same, with the transactional ids that the caller may see.
     public ListLogsResponse latest(Deadline deadline, Predicate<String> seesId) {
         Routes.Known known = routes().latest(deadline);
+        ReplicaContext node = routes().node();
+        Descriptions round = Descriptions.ask(node.reports()).shownTo(seesId);
         return ListLogsResponse.newBuilder()
-                .addAllLogs(
-                        Descriptions.ask(routes().node().reports())
-                                .shownTo(seesId)
-                                .of(known.partitions().values()))
+                .addAllLogs(node.listing().of(known.partitions(), round))
                 .setIsStale(known.isStale())
                 .build();
     }

@@ -1,14 +1,11 @@
 package proglog.named;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import proglog.named.v1.CopyState;
-import proglog.named.v1.LogState;
+import proglog.consensus.ClusterNode;
 
 /// What the metrics remember of one partition between two readings, so that they measure it again
 /// only after a change. Not thread-safe.
@@ -32,26 +29,13 @@ final class PartitionActivity {
 
     /// All that the [Health] of any partition depends on, besides its own replicas.
     static List<?> cluster(NodeStatuses reports) {
-        List<Object> all = new ArrayList<>(List.of(reports.nodes(), Map.copyOf(reports.zones())));
-        for (String node : reports.zones().keySet()) {
-            all.add(
-                    reports.of(node)
-                            .map(its ->
-                                    List.of(
-                                            its.getIsStopping(),
-                                            its.getIsDraining(),
-                                            its.getIsMarkedDraining())));
-        }
-        return all;
+        List<String> nodes = reports.nodes().stream().map(ClusterNode::name).toList();
+        return Risks.basis(nodes, reports.zones(), reports::of);
     }
 
     /// The health of the partition of `replicas` in the [#cluster].
     Health health(ReplicaSet replicas, List<?> cluster, Supplier<Risks> risks) {
-        LogState partition = replicas.partition();
-        List<Object> basis = new ArrayList<>(List.of(partition, cluster));
-        for (CopyState replica : partition.getCopiesList()) {
-            basis.add(replicas.report(replica.getNode()));
-        }
+        List<?> basis = List.of(replicas.basis(), cluster);
         if (!basis.equals(healthBasis)) {
             health = new Health(replicas.missing(), List.copyOf(risks.get().all().keySet()));
         }

@@ -45,6 +45,7 @@ record ReplicaContext(
         JRaftGroups engines,
         CatalogueEditor editor,
         NodeStatuses reports,
+        Listing listing,
         DiskSpace disk,
         DiskAdmission admission,
         Telemetry telemetry,

@@ -259,7 +259,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     Map<String, LogState> all = known.partitions();
                     Subject caller = Subject.current().orElse(PLAINTEXT);
                     List<LogInfo> shown =
-                            descriptions().of(all.values()).stream()
+                            node.listing().of(all, descriptions()).stream()
                                     .filter(partition ->
                                             CallerPermissions.SEEING.stream()
                                                     .anyMatch(action ->

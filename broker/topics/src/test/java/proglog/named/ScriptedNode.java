@@ -63,6 +63,7 @@ final class ScriptedNode {
                         new JRaftGroups(config),
                         new CatalogueEditor(catalogue, cluster, network),
                         reports,
+                        new Listing(),
                         DiskSpace.of(data),
                         new DiskAdmission(),
                         Telemetry.off(),

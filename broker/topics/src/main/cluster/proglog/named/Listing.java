@@ -1,0 +1,48 @@
+package proglog.named;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import proglog.logs.v1.LogInfo;
+import proglog.named.v1.LogState;
+
+/// The descriptions of all partitions, which the console and waiting commands ask for every few
+/// seconds. A partition is described again only after a change. Thread-safe.
+final class Listing {
+
+    private record Described(List<?> basis, LogInfo info) {}
+
+    // Guarded by this.
+    private final Map<String, Described> known = new HashMap<>(); // by name
+    private List<String> order = List.of();
+    private List<?> cluster = List.of();
+
+    /// Describes `partitions` as `round` does, sorted by name.
+    synchronized List<LogInfo> of(Map<String, LogState> partitions, Descriptions round) {
+        if (order.size() != partitions.size() || !partitions.keySet().containsAll(order)) {
+            order = partitions.keySet().stream().sorted(PartitionNames.ORDER).toList();
+            known.keySet().retainAll(partitions.keySet());
+        }
+        List<?> before = cluster;
+        cluster = round.basis();
+        if (!cluster.equals(before)) {
+            known.clear();
+        }
+        return order.stream()
+                .map(name -> of(Objects.requireNonNull(partitions.get(name)), round))
+                .toList();
+    }
+
+    private LogInfo of(LogState partition, Descriptions round) {
+        List<?> basis = new ReplicaSet(partition, round::report).basis();
+        Described last = known.get(partition.getName());
+        // Each reader may or may not see the id of an open transaction.
+        if (last != null && last.basis().equals(basis) && !last.info().hasLastStableOffset()) {
+            return last.info();
+        }
+        LogInfo info = round.of(partition);
+        known.put(partition.getName(), new Described(basis, info));
+        return info;
+    }
+}
