@@ -133,7 +133,8 @@ public final class WaitNotice {
         Deadline repeat = Deadline.never();
         String said = "";
         while (!next.poll(tick, hasEnded)) {
-            why = said.isEmpty() ? why : why(Deadline.after(delay));
+            // A server that is busy with the command's work also responds late to this question.
+            why = said.isEmpty() ? why : why(Deadline.after(delay.multipliedBy(4)));
             String text = lasting(first).map(Wait::what).orElse("") + why;
             if (!text.equals(said) || repeat.hasPassed()) {
                 print(first, sinceNanos, why);
