@@ -115,6 +115,28 @@ final class NodeMetricsTest {
     }
 
     @Test
+    void showsTheWorstOfManyPartitionsInTheirOrder() {
+        StringBuilder text = new StringBuilder();
+        for (int partition = 1; partition <= 200; partition++) {
+            text.append(
+                    """
+                    proglog_logs_has_leader{proglog_log="t:%1$s"} %2$s.0
+                    proglog_logs_leading{proglog_log="t:%1$s"} %2$s.0
+                    proglog_logs_copies_missing{proglog_log="t:%1$s"} %3$s.0
+                    """
+                            .formatted(
+                                    partition, partition == 150 ? 0 : 1, partition == 99 ? 1 : 0));
+        }
+        var status = new PartitionStatus(Map.of("node-0", NodeMetrics.parse(text.toString())));
+
+        assertThat(Rows.of(status.table()::print))
+                .map(row -> row.substring(0, row.indexOf('|')))
+                .startsWith("log", "t:1", "t:2")
+                .endsWith("t:48", "t:99", "t:150");
+        assertThat(status.omitted()).isEqualTo(150);
+    }
+
+    @Test
     void aDevNodeServesKafkaWithoutCertificates() {
         String kafka = "proglog_kafka_connections 0.0\n";
 

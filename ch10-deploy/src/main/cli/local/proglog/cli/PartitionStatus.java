@@ -1,8 +1,10 @@
 package proglog.cli;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import proglog.named.Topics;
 
 /// The partitions of a local cluster, as the metrics of its nodes show them. Immutable.
 ///
@@ -11,6 +13,12 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
 
     // With many partitions, the metrics sum up those that are idle and sound under this name.
     private static final String IDLE = "(idle)";
+    private static final int MAX_ROWS = 50;
+    // So `orders:2` comes before `orders:10`.
+    private static final Comparator<String> ORDER =
+            Comparator.comparing(Topics::ofLog)
+                    .thenComparingInt(String::length)
+                    .thenComparing(Comparator.naturalOrder());
 
     /// What the node `name` says about a log that it leads.
     private record Leader(String name, Map<String, Long> values) {
@@ -30,7 +38,7 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
                 .filter(log -> !mayBeIdle(log.getKey(), log.getValue()))
                 .map(Map.Entry::getKey)
                 .distinct()
-                .sorted()
+                .sorted(ORDER)
                 .toList();
     }
 
@@ -64,10 +72,30 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
                 .findAny();
     }
 
-    /// A row for each log.
+    /// How many partitions have no row in the [#table], besides the [#idle] ones.
+    int omitted() {
+        return Math.max(0, logs().size() - MAX_ROWS);
+    }
+
+    private List<String> worst() {
+        return logs().stream()
+                .sorted(Comparator.comparingLong(this::missingReplicas).reversed())
+                .limit(MAX_ROWS)
+                .sorted(ORDER)
+                .toList();
+    }
+
+    private long missingReplicas(String log) {
+        return leader(log)
+                .map(leader -> leader.values().getOrDefault("proglog_logs_copies_missing", 0L))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /// A row for each log. Of many logs it has a screenful, first those that lack a leader or
+    /// replicas.
     Table table() {
         Table table = new Table("log", "leader", "term", "offsets", "lag", "replicas missing");
-        for (String log : logs()) {
+        for (String log : worst()) {
             table.add(
                     leader(log)
                             .map(leader ->

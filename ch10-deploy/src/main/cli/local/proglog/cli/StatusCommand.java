@@ -157,6 +157,9 @@ final class StatusCommand extends LocalCommand {
             err().println();
             partitions.table().print(err());
         }
+        if (partitions.omitted() > 0) {
+            err().printf("and %s more; ./proglog log list shows all%n", partitions.omitted());
+        }
         if (partitions.idle() > 0) {
             err().printf(
                             "%n%s idle partitions are in sync; ./proglog log list shows them%n",
