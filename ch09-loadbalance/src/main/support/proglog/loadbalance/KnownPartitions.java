@@ -63,14 +63,16 @@ final class KnownPartitions {
             var unused = found.getFirst().offsets(); // fails if the topic is deleted or forbidden
             return known;
         }
-        for (LogInfo log = all.get(after(found)); log != null; log = all.get(after(found))) {
-            found.add(view.apply(logs.open(log)));
+        List<LogInfo> added = new ArrayList<>();
+        for (int partition = found.size(); all.containsKey(name(partition)); partition++) {
+            added.add(all.get(name(partition)));
         }
+        found.addAll(FanOut.map(added, log -> view.apply(logs.open(log))));
         return learn(found);
     }
 
-    private String after(List<NamedLog> partitions) {
-        return topic + ":" + partitions.size();
+    private String name(int partition) {
+        return topic + ":" + partition;
     }
 
     private synchronized List<NamedLog> learn(List<NamedLog> found) {
@@ -98,7 +100,7 @@ final class KnownPartitions {
 
     private void lookForMore() {
         try {
-            if (logs.exists(after(known))) {
+            if (logs.exists(name(known.size()))) {
                 var unused = refresh();
             }
         } catch (RuntimeException failure) {

@@ -13,7 +13,7 @@ import proglog.LogRecord;
 ///
 /// The thread fills a buffer, adds this reader to the consumer's queue, and waits until the
 /// consumer has emptied the buffer. So the buffer has one owner at a time. All methods are for the
-/// consumer's thread, but any thread may close the reader.
+/// consumer's thread, but any thread may ask for the [#logEnd] or close the reader.
 final class PartitionReader implements AutoCloseable {
 
     private static final int BUFFER_RECORDS = 1024;

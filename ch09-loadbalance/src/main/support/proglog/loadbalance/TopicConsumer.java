@@ -120,7 +120,7 @@ public final class TopicConsumer implements AutoCloseable {
         adding.handle((done, retriedBelow) -> true).join();
         var unused = partitions.refresh();
         addReaders();
-        List<Long> ends = readers.stream().map(PartitionReader::logEnd).toList();
+        List<Long> ends = FanOut.map(readers, PartitionReader::logEnd);
         for (int partition = 0; partition < ends.size(); partition++) {
             readers.get(partition).stopAt(ends.get(partition));
         }

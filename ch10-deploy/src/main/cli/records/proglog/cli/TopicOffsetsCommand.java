@@ -2,6 +2,7 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.concurrent.atomic.AtomicInteger;
 import proglog.grpc.OffsetsCommand;
 
 /// `proglog offsets`, with a line for each partition of a topic.
@@ -21,10 +22,9 @@ final class TopicOffsetsCommand extends OffsetsCommand {
             return;
         }
         try (ClusterConnection cluster = server.cluster()) {
-            int partition = 0;
-            for (SelectedLog log : server.select(cluster)) {
-                out.println(partition++ + " " + log.offsets());
-            }
+            AtomicInteger partition = new AtomicInteger();
+            SelectedLog.offsetsOf(server.select(cluster))
+                    .forEachOrdered(its -> out.println(partition.getAndIncrement() + " " + its));
         }
     }
 }

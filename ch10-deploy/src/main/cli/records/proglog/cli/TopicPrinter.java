@@ -44,18 +44,20 @@ final class TopicPrinter {
     void print(boolean readsCommitted, OutputStream out) throws IOException, InterruptedException {
         Topic view = readsCommitted ? topic.readCommitted() : topic;
         ConsumeOptions.Output output = options.output(out);
+        List<OffsetRange> before = name.isPresent() ? List.of() : offsets();
         try (TopicConsumer consumer =
                 name.isPresent()
                         ? view.consumer(name.get())
-                        : view.consumer(starts(readsCommitted))) {
-            requireReadable(view, consumer.positions());
+                        : view.consumer(starts(before, readsCommitted))) {
+            // A saved position may be ahead of an end that was read before it.
+            requireReadable(view, consumer.positions(), name.isPresent() ? offsets() : before);
             if (!options.follows()) {
                 consumer.stopAtEnd();
             }
             try {
                 copy(consumer, output);
             } catch (OffsetOutOfRangeException overtaken) {
-                requireReadable(view, consumer.positions()); // names the partition
+                requireReadable(view, consumer.positions(), offsets()); // names the partition
                 throw overtaken;
             } finally {
                 output.flush();
@@ -63,13 +65,18 @@ final class TopicPrinter {
         }
     }
 
-    private List<Long> starts(boolean readsCommitted) throws InterruptedException {
+    private List<OffsetRange> offsets() {
+        return SelectedLog.offsetsOf(SelectedLog.partitions(topic, cluster)).toList();
+    }
+
+    private List<Long> starts(List<OffsetRange> offsets, boolean readsCommitted)
+            throws InterruptedException {
         List<Long> starts = new ArrayList<>();
         long longest = 0;
-        for (NamedLog partition : topic.partitions()) {
+        for (NamedLog partition : topic.partitions().subList(0, offsets.size())) {
             NamedLog view = readsCommitted ? partition.readCommitted() : partition;
             Proglog log = partition.envelopes();
-            OffsetRange there = partition.offsets();
+            OffsetRange there = offsets.get(starts.size());
             starts.add(
                     options.lastRecords().isPresent()
                             ? Tail.start(
@@ -87,20 +94,21 @@ final class TopicPrinter {
         return starts;
     }
 
-    private void requireReadable(Topic view, List<Long> positions) {
-        List<SelectedLog> logs = SelectedLog.partitions(topic, cluster);
-        for (int partition = 0; partition < positions.size(); partition++) {
-            SelectedLog log = logs.get(partition);
+    private void requireReadable(Topic view, List<Long> positions, List<OffsetRange> offsets) {
+        List<NamedLog> logs = view.partitions();
+        int count = Math.min(positions.size(), offsets.size()); // the topic may have grown
+        for (int partition = 0; partition < count; partition++) {
+            NamedLog log = logs.get(partition);
             long position = positions.get(partition);
-            OffsetRange there = log.offsets();
+            OffsetRange there = offsets.get(partition);
             if (position < there.first()) { // a committed reader does not miss aborted records
-                long first = view.partitions().get(partition).offsets().first();
+                long first = log.offsets().first();
                 there = new OffsetRange(Math.min(first, there.next()), there.next());
             }
             if (position < there.first() || (name.isPresent() && position > there.next())) {
                 var outside = new OffsetOutOfRangeException(position, there);
                 throw name.isPresent()
-                        ? LostPositionException.saved(log.name(), name.get(), outside)
+                        ? LostPositionException.saved(Optional.of(log.name()), name.get(), outside)
                         : LostPositionException.inPartition(partition, outside);
             }
         }
