@@ -6,6 +6,7 @@ import io.grpc.Status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,8 +40,12 @@ final class ListingTest {
         report(b, name, CopyReport.newBuilder());
     }
 
+    private LogState partition(String name) {
+        return Objects.requireNonNull(partitions.get(name));
+    }
+
     private void report(NodeReport.Builder node, String name, CopyReport.Builder replica) {
-        node.putCopies(Assignments.group(partitions.get(name)), replica.setIsOpen(true).build());
+        node.putCopies(Assignments.group(partition(name)), replica.setIsOpen(true).build());
     }
 
     private Descriptions round() {
@@ -60,7 +65,7 @@ final class ListingTest {
         LogInfo before = list().getFirst();
         change.run();
         assertThat(list().getFirst())
-                .isEqualTo(round().of(partitions.get("orders")))
+                .isEqualTo(round().of(partition("orders")))
                 .isNotEqualTo(before);
     }
 
@@ -80,7 +85,7 @@ final class ListingTest {
     @Test
     void showsEachChangeOfTheCatalogueAndOfTheNodes() {
         NodeReport.Builder c = NodeReport.newBuilder().setZone("west");
-        LogState limited = partitions.get("orders").toBuilder().setRetainBytes(9).build();
+        LogState limited = partition("orders").toBuilder().setRetainBytes(9).build();
 
         assertShows(() -> partitions.put("orders", limited));
         assertShows(() -> nodes.put("c", Optional.of(c)));
