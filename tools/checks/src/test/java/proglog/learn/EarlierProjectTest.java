@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The projects that earlier versions made get today's stages. That of commit cd478c48 has chapter
-/// 1 solved. That of commit 909aef46 has every model answer. That of commit 92571253 is on the main
-/// road, and solved up to Raft.
+/// 1 solved. That of commit 909aef46 has every model answer. Those of commits 92571253 and 58008a36
+/// are on the main road, and solved up to Raft.
 @Tag("seconds")
 final class EarlierProjectTest {
 
@@ -32,7 +32,8 @@ final class EarlierProjectTest {
     @CsvSource({
         "cd478c48, full, next: stage file",
         "909aef46, full, next: stage snapshots",
-        "92571253, main, next: stage elections"
+        "92571253, main, next: stage elections",
+        "58008a36, main, next: stage elections"
     })
     void getsTheNewStagesAndKeepsEveryLine(String commit, String road, String next)
             throws IOException {
