@@ -38,7 +38,7 @@ final class NodeStatuses {
     private final ReportCalls calls;
     private final Map<String, Heard> latest = new ConcurrentHashMap<>(); // of nodes that are up
     private final Map<String, Long> heardNanos = new ConcurrentHashMap<>(); // of all
-    private final Map<String, String> kafkaAddresses = new ConcurrentHashMap<>(); // of all
+    private final BrokerAddresses addresses = new BrokerAddresses();
     private final Map<String, Integer> formats = new ConcurrentHashMap<>(); // of all
     private final Map<String, String> zones = new ConcurrentHashMap<>(); // of all
     private final Map<String, ReportView> views = new ConcurrentHashMap<>(); // of all
@@ -219,7 +219,7 @@ final class NodeStatuses {
         zones.put(node, report.getZone());
         report.getKnownZonesMap().forEach(zones::putIfAbsent);
         Heard before = latest.put(node, new Heard(report, askedNanos));
-        kafkaAddresses.put(node, report.getKafkaAddr());
+        addresses.store(node, report);
         if (before == null || !condition(before.report()).equals(condition(report))) {
             listener.nodeChanged();
         } else if (before.report().getIsOpening() && !report.getIsOpening()) {
@@ -372,9 +372,9 @@ final class NodeStatuses {
         return commonConfig;
     }
 
-    /// Where clients reached the Kafka port of `node` when it was last up; empty if nowhere.
-    String kafkaAddress(String node) {
-        return kafkaAddresses.getOrDefault(node, "");
+    /// Where Kafka's clients reach the nodes.
+    BrokerAddresses addresses() {
+        return addresses;
     }
 
     /// The last report about its replica of `partition`; empty also if that is not open.

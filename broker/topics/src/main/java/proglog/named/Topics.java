@@ -13,6 +13,7 @@ import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.logs.v1.Retention;
 import proglog.named.v1.CatalogueState;
+import proglog.named.v1.ListenerReport;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Registry;
 
@@ -21,6 +22,9 @@ import proglog.named.v1.Registry;
 /// A change fails as a call of `logs.v1.Logs` does, with a gRPC status or a
 /// [proglog.CommitLogException].
 public final class Topics {
+
+    /// The name of the listener of `kafka-port`.
+    public static final String UNNAMED_LISTENER = BrokerAddresses.UNNAMED;
 
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
     private static final int COUNTER_BITS = 17;
@@ -40,7 +44,19 @@ public final class Topics {
     ///   its id is stored
     /// @param zone its setting of that name; empty without one
     /// @param id its number in Kafka's protocol
-    public record Broker(String name, String address, boolean isUp, String zone, int id) {
+    /// @param listeners all of them; empty if `address` is
+    public record Broker(
+            String name,
+            String address,
+            boolean isUp,
+            String zone,
+            int id,
+            List<ListenerReport> listeners) {
+
+        /// A node whose listeners are unknown.
+        public Broker(String name, String address, boolean isUp, String zone, int id) {
+            this(name, address, isUp, zone, id, List.of());
+        }
 
         /// A node with the id that its name suggests.
         public Broker(String name, String address, boolean isUp, String zone) {
@@ -94,8 +110,20 @@ public final class Topics {
         return changes.arePossible();
     }
 
-    /// Tells the other nodes where clients reach this node's Kafka port.
+    /// Whether the connections of `listener` have TLS.
+    public static boolean isEncrypted(ListenerReport listener) {
+        return BrokerAddresses.isEncrypted(listener);
+    }
+
+    /// Tells the other nodes where clients reach this node's `kafka-port`.
     public void announce(String address) {
+        announce(address, List.of());
+    }
+
+    /// Tells the other nodes this node's `listeners`. Those of an earlier version read only
+    /// `address`.
+    public void announce(String address, List<ListenerReport> listeners) {
+        node.reports().addresses().announce(listeners);
         node.kafkaAddress().set(address);
         node.agenda().addAll();
     }
@@ -118,19 +146,25 @@ public final class Topics {
     /// All nodes, by name. Until this node has reported its own address, all nodes are asked first.
     public List<Broker> brokers() {
         NodeStatuses reports = node.reports();
-        if (reports.kafkaAddress(self()).isEmpty()) {
+        if (reports.addresses().of(self()).address().isEmpty()) {
             var _ = reports.askAll();
         }
         Registration ids = routes.reconciler().registration();
         return reports.nodes().stream()
                 .map(ClusterNode::name)
-                .map(name ->
-                        new Broker(
-                                name,
-                                ids.isAnnounced(name) ? reports.kafkaAddress(name) : "",
-                                reports.of(name).isPresent(),
-                                reports.zone(name),
-                                ids.id(name)))
+                .map(name -> {
+                    BrokerAddresses.Reported at =
+                            ids.isAnnounced(name)
+                                    ? reports.addresses().of(name)
+                                    : BrokerAddresses.Reported.NONE;
+                    return new Broker(
+                            name,
+                            at.address(),
+                            reports.of(name).isPresent(),
+                            reports.zone(name),
+                            ids.id(name),
+                            at.listeners());
+                })
                 .toList();
     }
 

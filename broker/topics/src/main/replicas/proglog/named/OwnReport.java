@@ -136,7 +136,8 @@ final class OwnReport {
                         .setIsOpening(node.lanes().files().isCrowded() || !recovery.hasPassed())
                         .setPlacement(node.catalogue().state().getPlacement())
                         .setRegistryRevision(node.registry().known().getRevision())
-                        .setKafkaAddr(node.kafkaAddress().get());
+                        .setKafkaAddr(node.kafkaAddress().get()) // which is set after the listeners
+                        .addAllKafkaListeners(node.reports().addresses().own());
         node.reports().commonConfig().addTo(report);
         return report;
     }

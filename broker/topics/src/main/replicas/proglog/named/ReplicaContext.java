@@ -122,8 +122,8 @@ record ReplicaContext(
         return !catalogue().isInUse() && "".equals(kafkaAddress.get());
     }
 
-    /// The nodes that differ from the others or are being emptied. An idle node asks them first,
-    /// for a second at most.
+    /// The nodes that differ from the others, are being emptied, or have a listener without TLS. An
+    /// idle node asks them first, for a second at most.
     List<NodeNote> notes() {
         if (isIdle()) {
             reports.poll(); // only a poll drops the report of a node that is down
@@ -136,8 +136,13 @@ record ReplicaContext(
                                 .setNode(node.name())
                                 .addAllDifferences(reports.differences(node.name()))
                                 .setIsDraining(isEmptied.test(node.name()))
+                                .addAllUnencryptedListeners(
+                                        reports.addresses().unencrypted(node.name()))
                                 .build())
-                .filter(note -> note.getDifferencesCount() > 0 || note.getIsDraining())
+                .filter(note ->
+                        note.getDifferencesCount() > 0
+                                || note.getIsDraining()
+                                || note.getUnencryptedListenersCount() > 0)
                 .toList();
     }
 
