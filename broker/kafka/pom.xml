@@ -143,6 +143,7 @@
                 <source>src/main/epochs</source>
                 <source>src/main/produce</source>
                 <source>src/main/fetch</source>
+                <source>src/main/listeners</source>
                 <source>src/main/login</source>
                 <source>src/main/network</source>
                 <source>src/main/permissions</source>

@@ -67,6 +67,21 @@ public enum Setting {
             SettingType.SWITCH,
             "false",
             "serve kafka-port without TLS, authentication or ACL; only on a loopback address"),
+    KAFKA_LISTENERS(
+            SettingType.LIST,
+            "",
+            "listeners for Kafka's clients, beside or instead of kafka-port, such as"
+                    + " PLAINTEXT://:9092,SSL://:9093; without a host, on bind-addr"),
+    KAFKA_ADVERTISED_LISTENERS(
+            SettingType.LIST,
+            "",
+            "NAME://host:port that the clients of a listener use, if it differs from"
+                    + " advertise-addr and the listener's port"),
+    KAFKA_PROTOCOL_MAP(
+            SettingType.LIST,
+            "",
+            "protocols of the listeners that have other names, such as"
+                    + " INTERNAL:PLAINTEXT,EXTERNAL:SASL_SSL"),
     KAFKA_AUTO_CREATE(
             SettingType.LIMIT,
             "0",
@@ -104,7 +119,8 @@ public enum Setting {
     USERS_FILE(
             SettingType.PATH,
             "",
-            "passwords for kafka-port; reloaded; by default users.scram beside acl-policy-file"),
+            "passwords for Kafka's clients; reloaded; by default users.scram beside"
+                    + " acl-policy-file"),
     SERVER_TLS_CERT_FILE(
             SettingType.PATH, "certs/server.pem", "certificate that the node presents to clients"),
     SERVER_TLS_KEY_FILE(

@@ -107,7 +107,7 @@ final class Broker {
         KafkaPort port =
                 KafkaPort.start(config, logs.topics(), clients, telemetry.meter(), clusterId);
         FileMetrics.showUsers(parts, telemetry.meter(), parts.add(port, KafkaPort::close));
-        if (!config.isPlaintext()) {
+        if (!config.isPlaintext() || config.listeners().size() > 1) {
             logs.expectOnAllNodes(() -> CommonSettings.usersFile(port));
         }
     }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import proglog.consensus.ConsensusConfig;
+import proglog.kafka.KafkaConfig;
+import proglog.kafka.KafkaListener;
 import proglog.kafka.KafkaPort;
 import proglog.storage.SegmentedLogConfig;
 
@@ -35,15 +37,39 @@ final class CommonSettings {
                         ? "0s"
                         : time(raft.retainAge()));
         values.put(Setting.REPLACE_AFTER, time(config.replaceAfter()));
-        values.put(Setting.KAFKA_PORT, config.kafka().isPresent() ? "set" : "not set");
+        List<KafkaListener> listeners =
+                config.kafka().map(KafkaConfig::listeners).orElse(List.of());
+        boolean hasPort = listeners.stream().anyMatch(CommonSettings::isKafkaPort);
+        values.put(Setting.KAFKA_PORT, hasPort ? "set" : "not set");
+        values.put(Setting.KAFKA_LISTENERS, named(listeners));
         config.kafka()
                 .ifPresent(kafka -> {
-                    values.put(Setting.KAFKA_PLAINTEXT, kafka.isPlaintext());
+                    if (hasPort) {
+                        values.put(Setting.KAFKA_PLAINTEXT, kafka.isPlaintext());
+                    }
                     values.put(Setting.KAFKA_AUTO_CREATE, kafka.autoCreatedPartitions());
                 });
         Map<String, String> texts = new HashMap<>();
         values.forEach((setting, value) -> texts.put(setting.key(), value.toString()));
         return Map.copyOf(texts);
+    }
+
+    private static boolean isKafkaPort(KafkaListener listener) {
+        return listener.name().equals(KafkaListener.OF_KAFKA_PORT);
+    }
+
+    // Each node has its own addresses, so only the names and the protocols count.
+    private static String named(List<KafkaListener> listeners) {
+        List<String> names =
+                listeners.stream()
+                        .filter(one -> !isKafkaPort(one))
+                        .map(one ->
+                                one.name().equals(one.protocol().name())
+                                        ? one.name()
+                                        : one.name() + ":" + one.protocol())
+                        .sorted()
+                        .toList();
+        return names.isEmpty() ? "not set" : String.join(",", names);
     }
 
     /// The checksum of the users file of `port`. It includes the file's random secret, and so does

@@ -1,15 +1,14 @@
 package proglog.agent;
 
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.HostPort;
-import proglog.consensus.EngineKind;
 import proglog.kafka.KafkaConfig;
+import proglog.kafka.KafkaListener;
 import proglog.kafka.UsersFile;
 import proglog.observability.TelemetryConfig;
 
@@ -30,32 +29,18 @@ final class SideSettings {
         return endpoint.isEmpty() ? local : local.withOtlp(URI.create(endpoint));
     }
 
-    /// Empty unless `kafka-port` is set. Kafka's clients are told the host that ours are told.
+    /// Empty unless `kafka-port` or `kafka-listeners` is set.
     static Optional<KafkaConfig> kafka(Configuration settings, Addresses addresses) {
-        InetSocketAddress bind = addresses.bound(Setting.KAFKA_PORT);
-        if (bind.getPort() == 0) {
+        List<KafkaListener> listeners = new ListenerSettings(settings, addresses).read();
+        if (listeners.isEmpty()) {
             return Optional.empty();
         }
-        settings.require(
-                EngineKind.of(settings.text(Setting.ENGINE)) == EngineKind.JRAFT,
-                Setting.KAFKA_PORT,
-                "0, unless the engine is jraft");
-        boolean isPlaintext = settings.isOn(Setting.KAFKA_PLAINTEXT);
-        settings.require(
-                !isPlaintext || bind.getAddress().isLoopbackAddress(),
-                Setting.KAFKA_PLAINTEXT,
-                "false, unless bind-addr is a loopback address");
-        String advertised = settings.text(Setting.ADVERTISE_KAFKA_ADDR);
-        String host = HostPort.parse(addresses.self().rpcAddress()).host();
+        boolean hasNoAcl = listeners.size() == 1 && settings.isOn(Setting.KAFKA_PLAINTEXT);
         return Optional.of(
                 new KafkaConfig(
-                        bind,
-                        advertised.isEmpty()
-                                ? new HostPort(host, bind.getPort())
-                                : HostPort.parse(advertised),
-                        isPlaintext,
+                        listeners,
                         SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
-                        Optional.of(usersFile(settings, isPlaintext))));
+                        Optional.of(usersFile(settings, hasNoAcl))));
     }
 
     static Optional<Path> serviceAccount(Configuration settings) {
@@ -64,13 +49,13 @@ final class SideSettings {
                 : Optional.of(settings.path(Setting.SERVICE_ACCOUNT_DIR));
     }
 
-    private static Path usersFile(Configuration settings, boolean isPlaintext) {
+    private static Path usersFile(Configuration settings, boolean hasNoAcl) {
         if (settings.text(Setting.USERS_FILE).isBlank()) {
             return settings.path(Setting.ACL_POLICY_FILE).resolveSibling(UsersFile.NAME);
         }
         Path file = settings.path(Setting.USERS_FILE);
-        if (isPlaintext) {
-            logger.warn("users-file has no effect with kafka-plaintext: passwords need TLS");
+        if (hasNoAcl) {
+            logger.warn("users-file has no effect with kafka-plaintext: that port has no log-in");
         } else if (Files.notExists(file)) {
             logger.warn(
                     "the users-file {} does not exist; until it does, only stored users can log in",

@@ -94,7 +94,7 @@ final class AgentConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, mistyped.scram does not exist", "true, passwords need TLS"})
+    @CsvSource({"false, mistyped.scram does not exist", "true, that port has no log-in"})
     void warnsOfAUsersFileThatHasNoEffect(String plaintext, String warning) throws IOException {
         try (LoggedLines logged = LoggedLines.allOf(SideSettings.class)) {
             config(

@@ -17,8 +17,8 @@ import proglog.cli.KafkaVariables.Listener;
 
 final class KafkaVariablesTest {
 
-    private static Listener listener(int port, String advertised) {
-        return new Listener(port, Optional.of(HostPort.parse(advertised)));
+    private static Listener listener(String name, int port, String advertised) {
+        return new Listener(name, port, Optional.of(HostPort.parse(advertised)));
     }
 
     @Test
@@ -33,7 +33,8 @@ final class KafkaVariablesTest {
                                 "KAFKA_ADVERTISED_LISTENERS", "IN://k:19092,HOST://localhost:1"));
 
         assertThat(variables.listeners())
-                .containsExactly(listener(9092, "localhost:1"), listener(19092, "k:19092"));
+                .containsExactly(
+                        listener("HOST", 9092, "localhost:1"), listener("IN", 19092, "k:19092"));
         assertThat(variables.autoCreatedPartitions()).isEqualTo(3);
         assertThat(variables.ignored()).containsExactly("KAFKA_NODE_ID");
     }
@@ -42,7 +43,7 @@ final class KafkaVariablesTest {
     void listensOnTheAdvertisedPortsIfNoOthersAreNamed() {
         var variables = new KafkaVariables(Map.of("KAFKA_ADVERTISED_LISTENERS", "A://k:29092"));
 
-        assertThat(variables.listeners()).containsExactly(listener(29092, "k:29092"));
+        assertThat(variables.listeners()).containsExactly(listener("A", 29092, "k:29092"));
     }
 
     @Test
@@ -82,7 +83,7 @@ final class KafkaVariablesTest {
         var variables = new KafkaVariables(Map.of("CLUSTER_ID", " x ")).withScript(script);
 
         assertThat(variables.listeners())
-                .containsExactly(listener(1, "k:1"), new Listener(2, Optional.empty()));
+                .containsExactly(listener("A", 1, "k:1"), new Listener("B", 2, Optional.empty()));
         assertThat(variables.clusterId()).contains("x");
     }
 

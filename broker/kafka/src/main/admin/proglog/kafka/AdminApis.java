@@ -40,7 +40,7 @@ record AdminApis(
                 new UsersApi(topics.access()));
     }
 
-    ApiMessage response(AbstractRequest body, Caller caller) {
+    ApiMessage response(AbstractRequest body, Caller caller, Arrival arrival) {
         return switch (body.data()) {
             case DescribeAclsRequestData _ ->
                     acls.describe(((DescribeAclsRequest) body).filter(), caller);
@@ -54,9 +54,10 @@ record AdminApis(
                     new DescribeClientQuotasResponseData().setErrorMessage(null);
             case AlterClientQuotasRequestData _ ->
                     throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
-            case DescribeClusterRequestData asked -> cluster.describe(asked, caller);
+            case DescribeClusterRequestData asked -> cluster.describe(asked, caller, arrival);
             case DescribeLogDirsRequestData asked -> cluster.logDirs(asked, caller);
-            case DescribeQuorumRequestData asked -> cluster.quorum(asked, caller);
+            case DescribeQuorumRequestData asked ->
+                    cluster.quorum(asked, body.version(), caller, arrival);
             case DescribeProducersRequestData asked -> producers.describe(asked, caller);
             case ElectLeadersRequestData asked -> replicas.elect(asked, caller);
             case ListPartitionReassignmentsRequestData asked ->

@@ -21,7 +21,7 @@ import proglog.named.v1.LogState;
 /// changed. Thread-safe.
 ///
 /// @param autoCreated the partitions of a topic that is created on first use, or 0
-record BrokerConfig(Topics topics, int autoCreated) {
+record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
 
     private static final Pattern ONLY_OF_TOPICS =
             Pattern.compile(".*\\.throttled\\.replicas|remote\\.(storage|log)\\..*|errors\\..*");
@@ -40,7 +40,8 @@ record BrokerConfig(Topics topics, int autoCreated) {
                     "this is the broker %s; ask each broker for its own settings".formatted(id));
         }
         int replicas = Math.min(3, brokers.nodes().size());
-        return Stream.concat(own(brokers, replicas), defaults(replicas))
+        return Stream.of(own(brokers, replicas), ofListeners(), defaults(replicas))
+                .flatMap(some -> some)
                 .map(one -> withSynonyms ? withSynonym(one) : one)
                 .sorted(Comparator.comparing(DescribeConfigsResourceResult::name))
                 .toList();
@@ -72,6 +73,21 @@ record BrokerConfig(Topics topics, int autoCreated) {
                         "offsets.topic.replication.factor",
                         replicas,
                         "Of the partition kafka:groups."));
+    }
+
+    private Stream<DescribeConfigsResourceResult> ofListeners() {
+        String about =
+                DevAdvice.choose(
+                        "Set by --port, or by the KAFKA_ variable of this name.",
+                        "Set by kafka-port, and by kafka-listeners and its two companions.");
+        return listeners.settings().entrySet().stream()
+                .map(one ->
+                        setting(one.getKey(), one.getValue(), about)
+                                .setConfigType(
+                                        (one.getKey().endsWith("listeners")
+                                                        ? ConfigType.LIST
+                                                        : ConfigType.STRING)
+                                                .id()));
     }
 
     // What a new topic would show.

@@ -21,6 +21,24 @@ record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds) {
         return new Brokers(topics.brokers(), topics::brokerId);
     }
 
+    /// With the addresses of the listener by which a client has come.
+    static Brokers of(Topics topics, Arrival arrival) {
+        return new Brokers(
+                topics.brokers().stream()
+                        .map(one -> arrival.at(one, one.name().equals(topics.self())))
+                        .toList(),
+                topics::brokerId);
+    }
+
+    /// Whether `node` is a broker, but not for the clients of this listener.
+    boolean lacksListener(String node) {
+        return nodes.stream()
+                .anyMatch(one ->
+                        one.name().equals(node)
+                                && one.address().isEmpty()
+                                && !one.listeners().isEmpty());
+    }
+
     int id(String node) {
         for (Topics.Broker one : nodes) { // runs for each replica of a response
             if (one.name().equals(node)) {

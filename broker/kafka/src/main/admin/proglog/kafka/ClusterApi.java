@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData.NodeCollection;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
@@ -32,15 +33,17 @@ import proglog.named.v1.Quorum;
 record ClusterApi(Topics topics, String clusterId) {
 
     private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final short QUORUM_NODES_FROM = 2;
 
     // Like Metadata, it needs no permission, and each node names itself as the controller.
-    DescribeClusterResponseData describe(DescribeClusterRequestData request, Caller caller) {
+    DescribeClusterResponseData describe(
+            DescribeClusterRequestData request, Caller caller, Arrival arrival) {
         if (request.endpointType() != EndpointType.BROKER.id()) {
             throw Errors.MISMATCHED_ENDPOINT_TYPE.exception(
                     "Proglog has no separate controllers: use --bootstrap-server or"
                             + " bootstrap.servers");
         }
-        Brokers brokers = Brokers.of(topics);
+        Brokers brokers = Brokers.of(topics, arrival);
         var response =
                 new DescribeClusterResponseData()
                         .setClusterId(clusterId)
@@ -106,7 +109,8 @@ record ClusterApi(Topics topics, String clusterId) {
     }
 
     /// The default log replicates the catalogue, so its Raft group is the metadata quorum.
-    DescribeQuorumResponseData quorum(DescribeQuorumRequestData request, Caller caller) {
+    DescribeQuorumResponseData quorum(
+            DescribeQuorumRequestData request, short version, Caller caller, Arrival arrival) {
         caller.requireToInspect();
         if (!request.equals(
                 DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))) {
@@ -121,8 +125,26 @@ record ClusterApi(Topics topics, String clusterId) {
                                 .add(described(topics.admin().quorum(Deadline.after(ELECTION)))));
         return new DescribeQuorumResponseData()
                 .setTopics(List.of(topic))
+                .setNodes(version < QUORUM_NODES_FROM ? new NodeCollection() : endpoints(arrival))
                 .setErrorCode(error.error().code())
                 .setErrorMessage(error.message());
+    }
+
+    private NodeCollection endpoints(Arrival arrival) {
+        NodeCollection nodes = new NodeCollection();
+        for (Topics.Broker broker : Brokers.of(topics, arrival).nodes()) {
+            var node = new DescribeQuorumResponseData.Node().setNodeId(broker.id());
+            HostPort.find(broker.address())
+                    .ifPresent(address ->
+                            node.listeners()
+                                    .add(
+                                            new DescribeQuorumResponseData.Listener()
+                                                    .setName(arrival.listener().name())
+                                                    .setHost(address.host())
+                                                    .setPort(address.port())));
+            nodes.add(node);
+        }
+        return nodes;
     }
 
     // Raft counts entries from 1 and Kafka from 0, so a last index equals an end offset.

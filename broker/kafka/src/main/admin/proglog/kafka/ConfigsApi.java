@@ -26,7 +26,7 @@ import proglog.named.v1.RuleEntry.Operation;
 /// Shows and changes a [TopicConfig], and shows the [BrokerConfig]. Thread-safe.
 ///
 /// @param autoCreated the partitions of a topic that is created on first use, or 0
-record ConfigsApi(Topics topics, int autoCreated) {
+record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
 
     private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
     private static final byte BROKER = ConfigResource.Type.BROKER.id();
@@ -59,7 +59,7 @@ record ConfigsApi(Topics topics, int autoCreated) {
         List<String> wanted = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
         // Without a name, it asks for what has been changed on all brokers.
         if (asked.resourceType() == BROKER && !asked.resourceName().isEmpty()) {
-            new BrokerConfig(topics, autoCreated)
+            new BrokerConfig(topics, autoCreated, listeners)
                     .describe(asked.resourceName(), withSynonyms).stream()
                             .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                             .forEach(result.configs()::add);

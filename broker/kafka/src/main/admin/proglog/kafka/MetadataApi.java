@@ -41,9 +41,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
     private static final String NOT_CREATED = "the topic '%s' is not created on first use: %s";
     private static final short NAME_MAY_LACK_FROM = 12;
+    private static final short LISTENER_NOT_FOUND_FROM = 6;
 
     // Every node takes changes of topics, so each names itself as the controller.
-    MetadataResponseData describe(MetadataRequest request, Caller caller) {
+    MetadataResponseData describe(MetadataRequest request, Caller caller, Arrival arrival) {
         boolean isCurrent =
                 KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess();
         boolean isUsable = isCurrent || topics.seemsCurrent();
@@ -64,7 +65,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
         boolean mayCreate = isCurrent && request.allowAutoTopicCreation() && !request.isAllTopics();
         Map<Uuid, String> names = namesById(asked);
         awaitFirstLeaders(asked.stream().map(topic -> name(topic, names)).toList(), caller);
-        Brokers brokers = Brokers.of(topics);
+        Brokers brokers = Brokers.of(topics, arrival);
         MetadataResponseData response =
                 new MetadataResponseData()
                         .setClusterId(clusterId)
@@ -96,6 +97,11 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
             }
             if (described.name() == null && request.version() < NAME_MAY_LACK_FROM) {
                 described.setName("");
+            }
+            if (request.version() < LISTENER_NOT_FOUND_FROM) {
+                described.partitions().stream()
+                        .filter(one -> one.errorCode() == Errors.LISTENER_NOT_FOUND.code())
+                        .forEach(one -> one.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code()));
             }
             // A list of all topics leaves out one that has been deleted meanwhile.
             if (!request.isAllTopics() || described.errorCode() == Errors.NONE.code()) {
@@ -241,15 +247,18 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                         .filter(node -> !brokers.isListed(node))
                                         .map(brokers::id)
                                         .toList());
-        Optional<Topics.Leader> leader =
-                topics.leader(partition).filter(one -> brokers.isListed(one.name()));
-        return leader.isPresent()
-                ? result.setLeaderId(brokers.id(leader.get().name()))
-                        .setLeaderEpoch((int) leader.get().term())
-                : result.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
+        Optional<Topics.Leader> leader = topics.leader(partition);
+        if (leader.isPresent() && brokers.isListed(leader.get().name())) {
+            return result.setLeaderId(brokers.id(leader.get().name()))
+                    .setLeaderEpoch((int) leader.get().term());
+        }
+        boolean lacksListener = leader.filter(one -> brokers.lacksListener(one.name())).isPresent();
+        Errors error = lacksListener ? Errors.LISTENER_NOT_FOUND : Errors.LEADER_NOT_AVAILABLE;
+        return result.setLeaderId(-1).setErrorCode(error.code());
     }
 
-    FindCoordinatorResponseData findCoordinator(FindCoordinatorRequestData request, Caller caller) {
+    FindCoordinatorResponseData findCoordinator(
+            FindCoordinatorRequestData request, Caller caller, Arrival arrival) {
         if (request.keyType() == FindCoordinatorRequest.CoordinatorType.SHARE.id()) {
             return AbsentGroups.shareCoordinator();
         }
@@ -268,12 +277,14 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                             topics.coordinator(Deadline.after(ELECTION))
                                     .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)
                                     .name();
-                    Brokers brokers = Brokers.of(topics);
+                    Brokers brokers = Brokers.of(topics, arrival);
                     HostPort address =
                             brokers.address(node)
                                     .orElseThrow(() ->
                                             Errors.COORDINATOR_NOT_AVAILABLE.exception(
-                                                    node + " has no" + " kafka-port"));
+                                                    node
+                                                            + " lacks the listener "
+                                                            + arrival.listener().name()));
                     response.setNodeId(brokers.id(node))
                             .setHost(address.host())
                             .setPort(address.port());

@@ -3,6 +3,7 @@ package proglog.kafka;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -54,10 +55,11 @@ import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.kafka.KafkaListener.Protocol;
 import proglog.named.Topics;
 
 /// Dispatches each request to its handler. Thread-safe.
-final class Apis implements RequestHandler {
+final class Apis {
 
     private static final Duration LOADING = Duration.ofSeconds(2);
 
@@ -80,7 +82,7 @@ final class Apis implements RequestHandler {
 
     private final MemoryPool responses = new MemoryPool(Limits.BUDGET_BYTES);
     private final Topics all;
-    private final Supplier<ServedVersions> served;
+    private final Function<Protocol, ServedVersions> served;
     private final MetadataApi metadata;
     private final ProduceApi produce;
     private final FetchApi fetch;
@@ -98,7 +100,8 @@ final class Apis implements RequestHandler {
 
     Apis(
             Topics all,
-            Supplier<ServedVersions> served,
+            Listeners listeners,
+            Function<Protocol, ServedVersions> served,
             Coordinator coordinator,
             MemoryPool received,
             int autoCreated,
@@ -117,7 +120,7 @@ final class Apis implements RequestHandler {
         transactions = new TransactionsApi(all);
         transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits);
         topics = new TopicsApi(all, Math.max(1, autoCreated));
-        configs = new ConfigsApi(all, autoCreated);
+        configs = new ConfigsApi(all, autoCreated, listeners);
         metrics = new PortMetrics(all, meter);
         admin = new AdminApis(all, clusterId);
     }
@@ -130,19 +133,32 @@ final class Apis implements RequestHandler {
         return metrics;
     }
 
-    @Override
-    public void responding(Request request, ApiMessage response) {
-        metrics.responded(request.api(), response);
+    /// The handler for one connection.
+    RequestHandler after(Arrival arrival) {
+        return new RequestHandler() {
+            @Override
+            public void handle(Request request, Connection connection) {
+                Apis.this.handle(request, connection, arrival);
+            }
+
+            @Override
+            public void responding(Request request, ApiMessage response) {
+                metrics.responded(request.api(), response);
+            }
+        };
     }
 
-    @Override
-    public void handle(Request request, Connection connection) {
+    private ServedVersions served(Arrival arrival) {
+        return served.apply(arrival.listener().protocol());
+    }
+
+    private void handle(Request request, Connection connection, Arrival arrival) {
         metrics.requested(request.api());
-        boolean isServed = served.get().include(request);
+        boolean isServed = served(arrival).include(request);
         if (!isServed && request.api() == ApiKeys.API_VERSIONS) { // the client retries
             connection.respond(
                     request,
-                    served.get().response().setErrorCode(Errors.UNSUPPORTED_VERSION.code()),
+                    served(arrival).response().setErrorCode(Errors.UNSUPPORTED_VERSION.code()),
                     (short) 0,
                     connection.client().share(responses));
             return;
@@ -168,7 +184,7 @@ final class Apis implements RequestHandler {
                     "Produce version %s is not supported, so these batches with acks=0 are lost; enable ApiVersions requests in the client"
                             .formatted(request.version()));
         } else if (isServed) {
-            respond(request, body, connection);
+            respond(request, body, connection, arrival);
         } else {
             ApiMessage response =
                     responseOrError(
@@ -190,9 +206,10 @@ final class Apis implements RequestHandler {
     // A response is built before its size is known. If the pool has no room for the response to a
     // query, the response is dropped and rebuilt later. Other responses are about as large as their
     // requests.
-    private void respond(Request request, AbstractRequest body, Connection connection) {
+    private void respond(
+            Request request, AbstractRequest body, Connection connection, Arrival arrival) {
         Supplier<ApiMessage> response =
-                () -> responseOrError(body, () -> response(request, body, connection));
+                () -> responseOrError(body, () -> response(request, body, connection, arrival));
         MemoryPool.Share share = connection.client().share(responses);
         int missing = sendIfFree(request, response.get(), share, connection);
         if (missing > 0) {
@@ -228,22 +245,34 @@ final class Apis implements RequestHandler {
         }
     }
 
-    private ApiMessage response(Request request, AbstractRequest body, Connection connection) {
+    // A Login has taken the SASL requests that were in place.
+    private ApiException noLogin(Arrival arrival) {
+        Protocol protocol = arrival.listener().protocol();
+        if (served(arrival) == ServedVersions.WITHOUT_SASL) {
+            return Errors.UNSUPPORTED_SASL_MECHANISM.exception(
+                    DevAdvice.choose(
+                            "proglog dev has no log-in: set security.protocol=PLAINTEXT",
+                            "SASL needs a listener for it, or kafka-port with TLS; and a user,"
+                                    + " which proglog user add creates"));
+        }
+        return Errors.ILLEGAL_SASL_STATE.exception(
+                protocol == Protocol.PLAINTEXT || protocol == Protocol.SSL
+                        ? "the listener %s has no log-in: set security.protocol=%s"
+                                .formatted(arrival.listener().name(), protocol)
+                        : "a client logs in once, at the start of its connection");
+    }
+
+    private ApiMessage response(
+            Request request, AbstractRequest body, Connection connection, Arrival arrival) {
         Caller caller = connection.caller();
         return switch (body.data()) {
-            case ApiVersionsRequestData _ -> withFeatures(served.get().response());
-            case SaslHandshakeRequestData _, SaslAuthenticateRequestData _
-                    when served.get() == ServedVersions.WITH_SASL ->
-                    throw Errors.ILLEGAL_SASL_STATE.exception(
-                            "a client logs in once, at the start of its connection");
-            case SaslHandshakeRequestData _ ->
-                    throw Errors.UNSUPPORTED_SASL_MECHANISM.exception(
-                            DevAdvice.choose(
-                                    "proglog dev has no log-in: set security.protocol=PLAINTEXT",
-                                    "SASL needs a port with TLS and a user, which proglog user add"
-                                            + " creates"));
-            case MetadataRequestData _ -> metadata.describe((MetadataRequest) body, caller);
-            case FindCoordinatorRequestData asked -> metadata.findCoordinator(asked, caller);
+            case ApiVersionsRequestData _ -> withFeatures(served(arrival).response());
+            case SaslHandshakeRequestData _, SaslAuthenticateRequestData _ ->
+                    throw noLogin(arrival);
+            case MetadataRequestData _ ->
+                    metadata.describe((MetadataRequest) body, caller, arrival);
+            case FindCoordinatorRequestData asked ->
+                    metadata.findCoordinator(asked, caller, arrival);
             case InitProducerIdRequestData asked ->
                     asked.transactionalId() == null
                             ? produce.newProducer(asked, caller)
@@ -287,7 +316,7 @@ final class Apis implements RequestHandler {
             case DescribeConfigsRequestData asked -> configs.describe(asked, caller);
             case AlterConfigsRequestData asked -> configs.replace(asked, caller);
             case IncrementalAlterConfigsRequestData asked -> configs.alter(asked, caller);
-            default -> admin.response(body, caller);
+            default -> admin.response(body, caller, arrival);
         };
     }
 }

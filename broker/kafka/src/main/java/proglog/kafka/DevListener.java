@@ -4,12 +4,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.BiFunction;
 import proglog.HostPort;
+import proglog.kafka.KafkaListener.Protocol;
 
-/// An address on which the single node of `proglog dev` serves Kafka's clients, in plaintext.
-/// Immutable.
+/// A listener of the single node of `proglog dev`, in plaintext and without an ACL. Unlike a
+/// [KafkaListener], it may have any address, and may tell each client another one. Immutable.
 ///
 /// @param bind the address it listens on
 /// @param advertised the address that a client is told, by the local and the remote address of its
 ///   connection
 public record DevListener(
-        InetSocketAddress bind, BiFunction<InetAddress, InetAddress, HostPort> advertised) {}
+        String name,
+        InetSocketAddress bind,
+        BiFunction<InetAddress, InetAddress, HostPort> advertised) {
+
+    /// With the name `PLAINTEXT`.
+    public DevListener(
+            InetSocketAddress bind, BiFunction<InetAddress, InetAddress, HostPort> advertised) {
+        this(Protocol.PLAINTEXT.name(), bind, advertised);
+    }
+
+    Listener listener() {
+        return new Listener(name, Protocol.PLAINTEXT_WITHOUT_ACL, bind, advertised);
+    }
+}

@@ -1,48 +1,40 @@
 package proglog.kafka;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.ConnectionSlots;
-import proglog.HostPort;
 import proglog.LogThrottle;
 import proglog.grpc.Parts;
+import proglog.kafka.KafkaListener.Protocol;
 import proglog.named.Topics;
 import proglog.security.Authorizer;
 import proglog.security.Security;
+import proglog.security.Subject;
 
-/// The port on which a node serves Kafka's clients. Thread-safe.
+/// The listeners on which a node serves Kafka's clients. Thread-safe.
 public final class KafkaPort implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(KafkaPort.class);
-    private static final Duration STOP = Duration.ofSeconds(1);
 
     // The JDK's TLS takes a little less than Netty's pieces of 16 KiB. Netty would then copy each
     // further piece of a response behind the rest of the last one.
     private static final int TLS_RECORD_BYTES = 16_000;
 
-    private final Parts parts = new Parts();
+    private static final Subject ANONYMOUS = new Subject("ANONYMOUS");
+
+    private final Parts parts;
     private final LogThrottle log = new LogThrottle(logger::warn);
     private final ConnectionSlots slots =
             new ConnectionSlots(
@@ -51,37 +43,41 @@ public final class KafkaPort implements AutoCloseable {
             new ConnectionSlots(
                     Limits.NEW_CONNECTIONS, Limits.NEW_CONNECTIONS_OF_A_HOST, Duration.ZERO, log);
     private final MemoryPool received = new MemoryPool(Limits.BUDGET_BYTES);
-    private final KafkaConfig config;
-    private final Optional<Security> security; // present unless the port is in plaintext
+    private final Optional<Security> security;
     private final Optional<Logins> logins;
+    private final Listeners listeners;
     private final Apis apis;
-    private final EventLoopGroup loops;
-    private InetSocketAddress address; // set once, by start
 
-    private KafkaPort(
-            KafkaConfig config,
-            Topics topics,
+    /// @param security absent on `proglog dev`
+    /// @param usersFile absent if nobody can log in
+    private record Setup(
+            List<Listener> listeners,
             Optional<Security> security,
-            Meter meter,
-            String clusterId)
-            throws IOException {
-        this.config = config;
-        this.security = security;
-        this.address = config.bind();
+            Optional<Path> usersFile,
+            int autoCreated,
+            String clusterId) {}
+
+    private KafkaPort(Setup setup, Topics topics, Meter meter, Parts parts) throws IOException {
+        this.parts = parts;
+        this.security = setup.security();
         this.logins =
-                config.usersFile().isEmpty() || config.isPlaintext()
+                setup.usersFile().isEmpty()
                         ? Optional.empty()
                         : Optional.of(
                                 Logins.open(
-                                        config.usersFile().get(), topics.access(), meter, parts));
+                                        setup.usersFile().get(), topics.access(), meter, parts));
+        Coordinator coordinator = parts.add(Coordinator.start(topics), Coordinator::close);
+        Sockets sockets = parts.add(new Sockets(), Sockets::close);
+        this.listeners = sockets.bind(setup.listeners());
         this.apis =
                 new Apis(
                         topics,
+                        listeners,
                         this::served,
-                        parts.add(Coordinator.start(topics), Coordinator::close),
+                        coordinator,
                         received,
-                        config.autoCreatedPartitions(),
-                        clusterId,
+                        setup.autoCreated(),
+                        setup.clusterId(),
                         meter);
         parts.add(
                 meter.gaugeBuilder("proglog.kafka.connections")
@@ -91,30 +87,24 @@ public final class KafkaPort implements AutoCloseable {
                         .buildWithCallback(
                                 gauge -> gauge.record(slots.taken() + newcomers.taken())),
                 gauge -> gauge.close());
-        this.loops =
-                parts.add(
-                        new MultiThreadIoEventLoopGroup(
-                                Runtime.getRuntime().availableProcessors(),
-                                new DefaultThreadFactory("kafka-io", true),
-                                NioIoHandler.newFactory()),
-                        group ->
-                                group.shutdownGracefully(0, STOP.toMillis(), TimeUnit.MILLISECONDS)
-                                        .awaitUninterruptibly(2 * STOP.toMillis()));
+        listeners.announce(topics); // first, so that a client finds this node among the brokers
+        sockets.open(this::accept);
     }
 
     /// Serves `topics`, with the certificate and the ACL of `security`.
     public static KafkaPort start(
             KafkaConfig config, Topics topics, Security security, Meter meter, String clusterId)
             throws IOException {
-        Security both = security.with(topics.access().beside(security.rules()));
-        KafkaPort port = new KafkaPort(config, topics, Optional.of(both), meter, clusterId);
-        try {
-            port.listen(topics, config.bind(), _ -> port.apis);
-            return port;
-        } catch (IOException | RuntimeException failure) {
-            port.close();
-            throw failure;
-        }
+        boolean hasNoAcl = config.isPlaintext() && config.listeners().size() == 1;
+        return start(
+                new Setup(
+                        config.listeners().stream().map(Listener::of).toList(),
+                        Optional.of(security.with(topics.access().beside(security.rules()))),
+                        config.usersFile().filter(_ -> !hasNoAcl),
+                        config.autoCreatedPartitions(),
+                        clusterId),
+                topics,
+                meter);
     }
 
     /// Serves the `topics` of a cluster of one node on all `listeners`, without an ACL.
@@ -125,85 +115,53 @@ public final class KafkaPort implements AutoCloseable {
             Meter meter,
             String clusterId)
             throws IOException {
-        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        var plaintext = new KafkaConfig(loopback, HostPort.of(loopback), true, autoCreated);
-        KafkaPort port = new KafkaPort(plaintext, topics, Optional.empty(), meter, clusterId);
+        List<Listener> open = listeners.stream().map(DevListener::listener).toList();
+        return start(
+                new Setup(open, Optional.empty(), Optional.empty(), autoCreated, clusterId),
+                topics,
+                meter);
+    }
+
+    private static KafkaPort start(Setup setup, Topics topics, Meter meter) throws IOException {
+        Parts parts = new Parts();
         try {
-            for (DevListener one : listeners) {
-                port.listen(topics, one.bind(), channel -> DevRequests.of(port.apis, one, channel));
-            }
-            return port;
+            return new KafkaPort(setup, topics, meter, parts);
         } catch (IOException | RuntimeException failure) {
-            port.close();
+            parts.close();
             throw failure;
         }
     }
 
-    private void listen(
-            Topics topics, InetSocketAddress bind, Function<Channel, RequestHandler> handler)
-            throws IOException {
-        ChannelFuture bound =
-                new ServerBootstrap()
-                        .group(loops)
-                        .channel(NioServerSocketChannel.class)
-                        .option(ChannelOption.AUTO_READ, false)
-                        .childOption(ChannelOption.TCP_NODELAY, true)
-                        .childOption(ChannelOption.SO_KEEPALIVE, true)
-                        .childHandler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        accept(channel, handler.apply(channel));
-                                    }
-                                })
-                        .bind(bind)
-                        .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            throw new IOException(
-                    "cannot listen on %s, the kafka-port: %s"
-                            .formatted(HostPort.of(bind), bound.cause().getMessage()),
-                    bound.cause());
-        }
-        address = (InetSocketAddress) bound.channel().localAddress();
-        HostPort told = config.advertised();
-        topics.announce(
-                new HostPort(told.host(), told.port() == 0 ? address.getPort() : told.port())
-                        .toString());
-        bound.channel()
-                .config()
-                .setAutoRead(true); // now a client finds this node among the brokers
-        logger.info(
-                "listening for Kafka's clients on {}{}",
-                HostPort.of(address),
-                config.isPlaintext() ? ", in plaintext" : "");
-    }
-
-    private void accept(Channel channel, RequestHandler handler) {
+    private void accept(Listener listener, Channel channel) {
+        Protocol protocol = listener.protocol();
         Client client = new Client(channel, log);
-        Optional<Logins> passwords = enabledLogins();
+        Optional<Logins> passwords = logins(protocol);
         if (!client.takeSlot(passwords.isPresent() ? newcomers : slots)) {
             return;
         }
         ChannelPipeline pipeline = channel.pipeline().addLast(apis.metrics());
-        if (!config.isPlaintext()) {
-            pipeline.addLast(security.orElseThrow().tls().acceptOperator(Limits.IDLE));
-            SslHandler tls = pipeline.get(SslHandler.class);
-            tls.setWrapDataSize(TLS_RECORD_BYTES);
-            if (passwords.isEmpty()) { // otherwise a certificate is optional, but is verified
-                tls.engine().setNeedClientAuth(true);
-            }
+        if (protocol.isEncrypted()) {
+            encrypt(pipeline, protocol, passwords.isPresent());
+        } else if (protocol == Protocol.SASL_PLAINTEXT) { // as the end of a TLS handshake would
+            client.slot().use(Login.NEWCOMER);
+        } else if (protocol == Protocol.PLAINTEXT) {
+            channel.attr(Caller.USER).set(ANONYMOUS);
         }
-        Optional<Authorizer> rules =
-                security.filter(_ -> !config.isPlaintext()).map(Security::rules);
         pipeline.addLast(new IdleStateHandler(0, 0, Limits.IDLE.toSeconds(), TimeUnit.SECONDS));
         passwords.ifPresent(all ->
                 pipeline.addLast(
                         new Login(
                                 all,
                                 client,
+                                !protocol.needsLogin(),
                                 slots,
                                 apis.metrics()::requested,
                                 apis::withFeatures)));
+        Optional<Authorizer> rules =
+                protocol == Protocol.PLAINTEXT_WITHOUT_ACL
+                        ? Optional.empty()
+                        : Optional.of(security.orElseThrow().rules());
+        RequestHandler handler = handler(listener, client);
         pipeline.addLast(
                 new FrameReader(
                         received,
@@ -216,12 +174,44 @@ public final class KafkaPort implements AutoCloseable {
                                         handler)));
     }
 
-    private Optional<Logins> enabledLogins() {
-        return logins.filter(Logins::mayBeEnabled);
+    // Beside passwords, kafka-port asks for a certificate, and verifies one that it gets.
+    private void encrypt(ChannelPipeline pipeline, Protocol protocol, boolean hasPasswords) {
+        pipeline.addLast(security.orElseThrow().tls().acceptOperator(Limits.IDLE));
+        SslHandler tls = pipeline.get(SslHandler.class);
+        tls.setWrapDataSize(TLS_RECORD_BYTES);
+        if (!hasPasswords) {
+            tls.engine().setNeedClientAuth(true);
+        } else if (protocol.needsLogin()) {
+            tls.engine().setWantClientAuth(false);
+        }
     }
 
-    private ServedVersions served() {
-        return enabledLogins().isPresent() ? ServedVersions.WITH_SASL : ServedVersions.WITHOUT_SASL;
+    private RequestHandler handler(Listener listener, Client client) {
+        var local = (InetSocketAddress) client.channel().localAddress();
+        RequestHandler handler =
+                apis.after(
+                        new Arrival(
+                                listeners,
+                                listener,
+                                local.getAddress(),
+                                client.peer().getAddress()));
+        return security.isPresent() ? handler : new DevRequests(handler);
+    }
+
+    // Empty if a client of `protocol` cannot log in.
+    private Optional<Logins> logins(Protocol protocol) {
+        return logins.filter(all ->
+                protocol.needsLogin()
+                        || (protocol == Protocol.SSL_OR_SASL_SSL && all.mayBeEnabled()));
+    }
+
+    // As in Kafka, each of its four protocols lists the requests of SASL.
+    private ServedVersions served(Protocol protocol) {
+        boolean isOfKafkaPort =
+                protocol == Protocol.SSL_OR_SASL_SSL || protocol == Protocol.PLAINTEXT_WITHOUT_ACL;
+        return isOfKafkaPort && logins(protocol).isEmpty()
+                ? ServedVersions.WITHOUT_SASL
+                : ServedVersions.WITH_SASL;
     }
 
     /// Whether the users in effect match their file; false after an invalid change.
@@ -234,9 +224,9 @@ public final class KafkaPort implements AutoCloseable {
         return logins.flatMap(all -> all.users().current()).map(UsersFile::checksum);
     }
 
-    /// The address, with the actual port if 0 was requested.
+    /// The address of the first listener, with the actual port if 0 was requested.
     public InetSocketAddress address() {
-        return address;
+        return listeners.all().getFirst().bind();
     }
 
     /// Closes all connections; clients retry the requests that got no response. Closing again does

@@ -28,7 +28,8 @@
 /// After a recovery, [OffsetsApi] tells consumers where the partition was truncated, and the
 /// coordinator rebalances the groups that read it.
 ///
-/// With a users file, a [Login] precedes the [FrameReader] until the client's principal is known.
+/// A node has one or more [KafkaListener]s, which share threads, memory and handlers. On a listener
+/// with passwords, a [Login] precedes the [FrameReader] until the client's principal is known.
 ///
 /// ## What it leaves out
 ///

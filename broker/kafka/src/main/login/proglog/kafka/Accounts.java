@@ -128,9 +128,11 @@ final class Accounts {
         return bytes.substring(0, form.saltBytes());
     }
 
+    // Without a secret there is no user that a decoy could hide, but HMAC needs some key.
     private byte[] keyed(ScramMechanism mechanism, String text) {
+        String key = secret.isEmpty() ? "no users" : secret;
         return User.hash(
                 mechanism,
-                scram -> scram.hmac(ScramFormatter.toBytes(secret), ScramFormatter.toBytes(text)));
+                scram -> scram.hmac(ScramFormatter.toBytes(key), ScramFormatter.toBytes(text)));
     }
 }

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import proglog.kafka.SaslExchange.Outcome;
 import proglog.kafka.SaslExchange.Success;
 import proglog.security.Subject;
 
-/// Stands in front of the [FrameReader] on a port with passwords, and removes itself once the
+/// Stands in front of the [FrameReader] on a listener with passwords, and removes itself once the
 /// client's principal is known. For the connection's event loop.
 ///
 /// ```text
@@ -38,6 +39,8 @@ import proglog.security.Subject;
 ///   (optional)   ├▶ SaslHandshake v0 ─▶ tokens behind their length ─┘
 ///                └▶ any other request, with a certificate ─▶ the certificate names the principal
 /// ```
+///
+/// Only `kafka-port` has the last way. The other listeners ignore a certificate.
 ///
 /// Every failure is audited and closes the connection after a delay, even if the client also has a
 /// certificate. After a wrong password, a success from the same host has the same delay, so that a
@@ -49,8 +52,13 @@ final class Login extends ChannelInboundHandlerAdapter {
     private static final Duration LOADING_POLL_PERIOD = Duration.ofMillis(100);
     private static final int LOADING_POLLS = 50;
 
+    /// What a connection's slot is used by until the log-in. All hosts share this name, because
+    /// each principal may keep some idle connections.
+    static final String NEWCOMER = "a client that has yet to log in";
+
     private final Logins logins;
     private final Client client;
+    private final boolean takesCertificate;
     private final ConnectionSlots slots;
     private final Consumer<ApiKeys> requested;
     private final UnaryOperator<ApiVersionsResponseData> features;
@@ -69,18 +77,21 @@ final class Login extends ChannelInboundHandlerAdapter {
         ENDED
     }
 
+    /// @param takesCertificate in place of a log-in
     /// @param slots of the connections whose principal is known, to which this one moves
     /// @param requested counts a request
     /// @param features adds them to a response, because some clients ask only before their log-in
     Login(
             Logins logins,
             Client client,
+            boolean takesCertificate,
             ConnectionSlots slots,
             Consumer<ApiKeys> requested,
             UnaryOperator<ApiVersionsResponseData> features) {
         this.features = features;
         this.logins = logins;
         this.client = client;
+        this.takesCertificate = takesCertificate;
         this.slots = slots;
         this.requested = requested;
     }
@@ -106,12 +117,12 @@ final class Login extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
-            Optional<Subject> certified = Caller.certified(context.channel());
+            Optional<Subject> certified =
+                    Caller.certified(context.channel()).filter(_ -> takesCertificate);
             hasCertificate = certified.isPresent();
             certified.ifPresent(subject -> client.identify(subject.toString()));
             if (!hasCertificate) {
-                // All hosts share this name, because each principal may keep some idle connections.
-                client.slot().use("a client that has yet to log in");
+                client.slot().use(NEWCOMER);
             } else if (client.takeSlot(slots)) {
                 client.slot().use(client.principal());
             }
@@ -152,7 +163,7 @@ final class Login extends ChannelInboundHandlerAdapter {
         boolean fits = length >= 0 && length <= Limits.LOGIN_BYTES;
         boolean isOfLogin = hasBareTokens || isOfLogin(unread.getShort(Integer.BYTES));
         boolean isLoaded = logins.areLoaded();
-        boolean mayLogIn = !isLoaded || logins.areEnabled();
+        boolean mayLogIn = !takesCertificate || !isLoaded || logins.areEnabled();
         boolean needsUsers =
                 exchange == null
                         && (!hasCertificate
@@ -165,7 +176,7 @@ final class Login extends ChannelInboundHandlerAdapter {
         } else if (!mayLogIn) {
             fail("the client has no certificate, and the cluster has no users");
         } else if (!isOfLogin) {
-            fail("a request without a log-in; the client needs SASL_SSL or a certificate");
+            fail("a request without a log-in; the client needs " + remedy());
         } else if (!fits) {
             fail("a request of more than %s bytes".formatted(Limits.LOGIN_BYTES));
         } else if (unread.readableBytes() >= Integer.BYTES + length) {
@@ -178,6 +189,14 @@ final class Login extends ChannelInboundHandlerAdapter {
             return true;
         }
         return false;
+    }
+
+    private String remedy() {
+        if (takesCertificate) {
+            return "SASL_SSL or a certificate";
+        }
+        boolean hasTls = client.channel().pipeline().get(SslHandler.class) != null;
+        return hasTls ? "SASL_SSL" : "SASL_PLAINTEXT";
     }
 
     // A client takes a failed log-in for final, but retries after a closed connection.

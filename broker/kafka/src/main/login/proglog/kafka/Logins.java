@@ -74,7 +74,7 @@ final class Logins {
                         .setUnit("{login}")
                         .setDescription("Log-ins with a password")
                         .buildWithCallback(counter -> {
-                            if (areEnabled()) {
+                            if (areEnabled() || failed.sum() > 0) {
                                 counter.record(succeeded.sum(), Attributes.of(RESULT, "success"));
                                 counter.record(failed.sum(), Attributes.of(RESULT, "failure"));
                             }

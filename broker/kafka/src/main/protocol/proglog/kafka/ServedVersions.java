@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The requests that the port serves, each with its latest version.
 enum ServedVersions {
-    /// Without users. SaslHandshake is served, to tell the client so.
+    /// For `kafka-port` without users. SaslHandshake is served, to tell the client so.
     WITHOUT_SASL,
     WITH_SASL;
 

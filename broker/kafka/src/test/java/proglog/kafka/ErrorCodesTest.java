@@ -74,7 +74,7 @@ final class ErrorCodesTest {
         broker = LoneBroker.start(directory);
         coordinator = new Coordinator(GroupSource.of(broker.topics()));
         topics = new TopicsApi(broker.topics(), 1);
-        configs = new ConfigsApi(broker.topics(), 0);
+        configs = new ConfigsApi(broker.topics(), 0, LoneBroker.ARRIVAL.own());
         commits = new CommitsApi(broker.topics(), coordinator);
         var records =
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1000, new byte[1]));
@@ -306,7 +306,9 @@ final class ErrorCodesTest {
     void saysThatThereAreNoShareGroupsWhenAskedForTheirCoordinator() {
         var request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.SHARE.id());
 
-        var response = new MetadataApi(broker.topics(), 0, "test").findCoordinator(request, ANYONE);
+        var response =
+                new MetadataApi(broker.topics(), 0, "test")
+                        .findCoordinator(request, ANYONE, LoneBroker.ARRIVAL);
 
         assertThat(response.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(response.errorMessage()).contains("no share groups");

@@ -151,7 +151,8 @@ final class LoginTest {
                     };
             channel.freezeTime();
             client = new Client(channel, log);
-            channel.pipeline().addLast(new Login(logins, client, slots, _ -> {}, same -> same));
+            channel.pipeline()
+                    .addLast(new Login(logins, client, true, slots, _ -> {}, same -> same));
         }
 
         /// Takes a slot for newcomers and completes a TLS handshake. It can send nothing

@@ -47,6 +47,9 @@ record LoneBroker(Topics topics, Parts parts) implements AutoCloseable {
                 }
             };
 
+    /// A client's, by a listener that has no socket.
+    static final Arrival ARRIVAL = ArrivalTest.by("SSL", "SSL");
+
     static LoneBroker start(Path directory) throws IOException {
         Parts parts = new Parts();
         assertThat(CertsCommand.commandLine().execute("--dir", directory.toString())).isZero();

@@ -53,6 +53,7 @@ record DevAddresses(InetAddress bind, boolean isContainer) {
                 .stream()
                         .map(host ->
                                 new DevListener(
+                                        listener.name(),
                                         new InetSocketAddress(host, listener.port()),
                                         (local, remote) -> advertised(listener, local, remote)))
                         .toList();

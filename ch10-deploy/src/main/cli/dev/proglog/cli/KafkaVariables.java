@@ -9,13 +9,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import proglog.Deadline;
 import proglog.HostPort;
+import proglog.kafka.ListenerAddress;
 
 /// The variables of the image `apache/kafka`, as far as `proglog dev` heeds them. An invalid value
 /// is an `IllegalArgumentException`. Immutable.
@@ -30,13 +31,18 @@ record KafkaVariables(Map<String, String> environment) {
     private static final List<String> HEEDED =
             List.of(LISTENERS, ADVERTISED, CONTROLLERS, PROTOCOLS, PARTITIONS, AUTO_CREATE);
 
-    private static final Pattern LISTENER = Pattern.compile("([\\w-]+)://(.*):(\\d{1,5})");
     private static final Pattern EXPORT = Pattern.compile("export " + ADVERTISED + "=(.*)\n");
     private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
 
     /// A port for clients, and the address that they are told, if one is given.
-    record Listener(int port, Optional<HostPort> advertised) {}
+    record Listener(String name, int port, Optional<HostPort> advertised) {
+
+        /// The one listener of a node whose variables name none.
+        Listener(int port, Optional<HostPort> advertised) {
+            this("PLAINTEXT", port, advertised);
+        }
+    }
 
     /// Adds the advertised listeners of the start script that Testcontainers copies into a running
     /// container, once it knows the mapped port.
@@ -57,8 +63,8 @@ record KafkaVariables(Map<String, String> environment) {
     /// The listeners for clients; empty if no variable names any. As in Confluent's image, the
     /// advertised listeners are enough.
     List<Listener> listeners() {
-        Map<String, HostPort> advertised = addresses(ADVERTISED);
-        Map<String, HostPort> bound =
+        Map<String, ListenerAddress> advertised = addresses(ADVERTISED);
+        Map<String, ListenerAddress> bound =
                 value(LISTENERS).isEmpty() ? advertised : addresses(LISTENERS);
         List<String> controllers = words(value(CONTROLLERS).orElse("CONTROLLER"));
         List<Listener> listeners = new ArrayList<>();
@@ -67,8 +73,9 @@ record KafkaVariables(Map<String, String> environment) {
                 requirePlaintext(name);
                 Optional<HostPort> told =
                         Optional.ofNullable(advertised.get(name))
-                                .filter(one -> !one.host().equals("0.0.0.0"));
-                listeners.add(new Listener(address.port(), told));
+                                .filter(ListenerAddress::isCallable)
+                                .map(one -> new HostPort(one.host(), one.port()));
+                listeners.add(new Listener(name, address.port(), told));
             }
         });
         if (listeners.isEmpty() && !bound.isEmpty()) {
@@ -78,30 +85,24 @@ record KafkaVariables(Map<String, String> environment) {
         return listeners;
     }
 
-    private Map<String, HostPort> addresses(String variable) {
-        Map<String, HostPort> byName = new LinkedHashMap<>();
-        for (String word : words(value(variable).orElse(""))) {
-            Matcher parts = LISTENER.matcher(word);
-            if (!parts.matches()) {
-                throw new IllegalArgumentException(
-                        "%s has '%s', which is not NAME://host:port".formatted(variable, word));
-            }
-            String host = parts.group(2).isEmpty() ? "0.0.0.0" : parts.group(2);
-            byName.put(
-                    parts.group(1).toUpperCase(Locale.ROOT),
-                    new HostPort(host, Integer.parseInt(parts.group(3))));
-        }
+    private Map<String, ListenerAddress> addresses(String variable) {
+        Map<String, ListenerAddress> byName = new LinkedHashMap<>();
+        parse(variable, ListenerAddress::parseAll).forEach(one -> byName.put(one.name(), one));
         return byName;
+    }
+
+    private <T> T parse(String variable, Function<String, T> parser) {
+        try {
+            return parser.apply(value(variable).orElse(""));
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalArgumentException(variable + " " + malformed.getMessage(), malformed);
+        }
     }
 
     // A port that was meant to be protected must not be open instead.
     private void requirePlaintext(String name) {
         String protocol =
-                words(value(PROTOCOLS).orElse("").toUpperCase(Locale.ROOT)).stream()
-                        .filter(pair -> pair.startsWith(name + ":"))
-                        .map(pair -> pair.substring(name.length() + 1).strip())
-                        .findFirst()
-                        .orElse(name);
+                parse(PROTOCOLS, ListenerAddress::parseProtocols).getOrDefault(name, name);
         if (protocol.matches("SSL|SASL_.*")) {
             throw new IllegalArgumentException(
                     "the listener %s asks for %s, but proglog dev has only PLAINTEXT; use proglog serve"

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import proglog.grpc.Parts;
 import proglog.kafka.KafkaConfig;
+import proglog.kafka.KafkaListener;
 import proglog.named.Topics;
 import proglog.observability.Telemetry;
 import proglog.security.Security;
@@ -76,7 +77,8 @@ final class KafkaClasses extends URLClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         boolean isOfPort =
                 name.startsWith(KafkaConfig.class.getPackageName() + ".")
-                        && !name.equals(KafkaConfig.class.getName());
+                        && !name.equals(KafkaConfig.class.getName())
+                        && !name.startsWith(KafkaListener.class.getName());
         if (!isOfPort && !name.startsWith("org.apache.kafka.")) {
             return super.loadClass(name, resolve);
         }

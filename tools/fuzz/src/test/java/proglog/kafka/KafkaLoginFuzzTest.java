@@ -70,7 +70,15 @@ final class KafkaLoginFuzzTest {
         LogThrottle log = new LogThrottle(_ -> {});
         ConnectionSlots slots = new ConnectionSlots(1, 1, Duration.ZERO, log);
         Logins logins = new Logins(users, Runnable::run, audit::add, () -> 0);
-        channel.pipeline().addLast(new Login(logins, new Client(channel, log), slots, _ -> {}));
+        channel.pipeline()
+                .addLast(
+                        new Login(
+                                logins,
+                                new Client(channel, log),
+                                true,
+                                slots,
+                                _ -> {},
+                                same -> same));
 
         String nonce = "";
         for (int step = 0; step < 8 && data.remainingBytes() > 0; step++) {
