@@ -1,6 +1,7 @@
 package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +81,23 @@ final class LocalNodeTest {
         assertThat(FIRST.yaml(new ClusterDirectory(CLUSTER_SCHEME), List.of(FIRST), plan).lines())
                 .contains("engine: course")
                 .endsWith("election-timeout: '300ms'", "trace-produce: 'true'");
+    }
+
+    @Test
+    void itsListenersMoveWithItsPorts() {
+        ClusterPlan plan = withListeners("PLAINTEXT://:9092,SSL://[::1]:9093").withValidListeners();
+
+        assertThat(ClusterPlan.parse(plan.text()).yaml(SECOND))
+                .isEqualTo("kafka-listeners: 'PLAINTEXT://:9102,SSL://[::1]:9103'\n");
+        assertThatIllegalArgumentException()
+                .isThrownBy(withListeners("SSL://:9405")::withValidListeners)
+                .withMessageContaining("PROGLOG_KAFKA_LISTENERS")
+                .withMessageContaining("which kafka-port has too");
+    }
+
+    private static ClusterPlan withListeners(String listeners) {
+        return new ClusterPlan(
+                2, 9400, EngineKind.JRAFT, Map.of(Setting.KAFKA_LISTENERS, listeners));
     }
 
     @Test

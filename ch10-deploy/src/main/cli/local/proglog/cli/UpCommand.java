@@ -19,6 +19,7 @@ import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Restore;
 import proglog.agent.Setting;
+import proglog.agent.SettingType;
 import proglog.consensus.EngineKind;
 import proglog.grpc.WaitNotice;
 import proglog.security.CertsCommand;
@@ -37,9 +38,13 @@ import proglog.security.CertsCommand;
                     + " them: PROGLOG_ELECTION_TIMEOUT, PROGLOG_SEGMENT_BYTES,"
                     + " PROGLOG_SNAPSHOT_BYTES, PROGLOG_RETAIN_BYTES, PROGLOG_RETAIN_AGE,"
                     + " PROGLOG_MAX_LOG_COPIES, PROGLOG_KAFKA_PLAINTEXT,"
+                    + " PROGLOG_KAFKA_LISTENERS, PROGLOG_KAFKA_ADVERTISED_LISTENERS,"
+                    + " PROGLOG_KAFKA_PROTOCOL_MAP,"
                     + " PROGLOG_KAFKA_AUTO_CREATE, PROGLOG_OTLP_ENDPOINT,"
                     + " PROGLOG_TRACE_RATIO, PROGLOG_TRACE_PRODUCE. A new cluster creates"
                     + " Kafka topics on first use, unless PROGLOG_KAFKA_AUTO_CREATE is 0."
+                    + " The ports of listeners are those of the first node, and 10 higher on each"
+                    + " further one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -137,10 +142,11 @@ final class UpCommand extends LocalCommand {
                         Setting.KAFKA_AUTO_CREATE, "1"); // as beginners' programs expect
             }
             return new ClusterPlan(
-                    nodes.orElse(ClusterPlan.DEFAULT_NODES),
-                    port.orElse(CommandContext.DEFAULT_PORT),
-                    engine.orElse(EngineKind.JRAFT),
-                    settings);
+                            nodes.orElse(ClusterPlan.DEFAULT_NODES),
+                            port.orElse(CommandContext.DEFAULT_PORT),
+                            engine.orElse(EngineKind.JRAFT),
+                            settings)
+                    .withValidListeners();
         }
         ClusterPlan there = existing.get();
         require(
@@ -176,7 +182,8 @@ final class UpCommand extends LocalCommand {
         Map<Setting, String> wantedSettings = new HashMap<>(there.settings());
         wantedSettings.putAll(settings);
         ClusterPlan wanted =
-                new ClusterPlan(wantedNodes, wantedPort, there.engine(), wantedSettings);
+                new ClusterPlan(wantedNodes, wantedPort, there.engine(), wantedSettings)
+                        .withValidListeners();
         require(
                 running(there).stream()
                         .allMatch(node -> wanted.yaml(node).equals(there.yaml(node))),
@@ -206,7 +213,7 @@ final class UpCommand extends LocalCommand {
         for (Setting setting : ClusterPlan.SETTINGS) {
             boolean isZone = setting == Setting.ZONE;
             zones.filter(_ -> isZone)
-                    .or(() -> context().variable(setting.variable()))
+                    .or(() -> variable(setting))
                     .ifPresent(value -> {
                         String[] each = isZone ? value.split(",", -1) : new String[] {value};
                         if (!Arrays.stream(each).allMatch(setting.type()::accepts)) {
@@ -221,6 +228,13 @@ final class UpCommand extends LocalCommand {
                     });
         }
         return settings;
+    }
+
+    // An empty list counts, because it is the only way to remove the listeners that a cluster has.
+    private Optional<String> variable(Setting setting) {
+        return setting.type() == SettingType.LIST
+                ? Optional.ofNullable(context().environment().get(setting.variable()))
+                : context().variable(setting.variable());
     }
 
     private void require(boolean holds, ClusterPlan there, String advice) {

@@ -3,6 +3,7 @@ package proglog.cli;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,8 +13,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import proglog.agent.AgentConfig;
+import proglog.agent.Configuration;
 import proglog.agent.Setting;
 import proglog.consensus.EngineKind;
+import proglog.kafka.ListenerAddress;
 
 /// The size, ports and settings of a local cluster. Immutable.
 ///
@@ -21,7 +25,7 @@ import proglog.consensus.EngineKind;
 /// @param port client port of the first node; see [LocalNode] for the others
 /// @param engine the Raft implementation of all nodes
 /// @param settings other settings of all nodes, from [#SETTINGS]; the zone is a list, whose entries
-///   the nodes get in turn
+///   the nodes get in turn, and the listeners are those of the first node
 record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> settings) {
 
     /// The settings that a user may choose for all nodes.
@@ -35,6 +39,9 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                     Setting.RETAIN_AGE,
                     Setting.MAX_LOG_COPIES,
                     Setting.KAFKA_PLAINTEXT,
+                    Setting.KAFKA_LISTENERS,
+                    Setting.KAFKA_ADVERTISED_LISTENERS,
+                    Setting.KAFKA_PROTOCOL_MAP,
                     Setting.KAFKA_AUTO_CREATE,
                     Setting.OTLP_ENDPOINT,
                     Setting.TRACE_RATIO,
@@ -113,7 +120,43 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
     String yaml(LocalNode node) {
         Map<Setting, String> own = new HashMap<>(settings);
         own.compute(Setting.ZONE, (_, _) -> zone(node).orElse(null));
+        own.computeIfPresent(Setting.KAFKA_LISTENERS, (_, list) -> moved(list, node));
+        own.computeIfPresent(Setting.KAFKA_ADVERTISED_LISTENERS, (_, list) -> moved(list, node));
         return lines(own, ": ", ConfigCommand::quoted);
+    }
+
+    // Like all its ports, those of a node's listeners are higher than the previous node's.
+    private static String moved(String listeners, LocalNode node) {
+        int distance = LocalNode.PORTS * node.index();
+        return ListenerAddress.parseAll(listeners).stream()
+                .map(one ->
+                        new ListenerAddress(
+                                one.name(),
+                                one.host(),
+                                one.port() == 0 ? 0 : one.port() + distance))
+                .map(ListenerAddress::toString)
+                .collect(Collectors.joining(","));
+    }
+
+    /// This plan, unless the first node would reject its listeners.
+    ClusterPlan withValidListeners() {
+        Map<String, String> variables = new HashMap<>();
+        settings.forEach((setting, value) -> {
+            if (setting.key().startsWith("kafka-")) {
+                variables.put(setting.variable(), value);
+            }
+        });
+        LocalNode first = new LocalNode(Path.of(""), 0, port);
+        Map<Setting, String> flags =
+                Map.of(
+                        Setting.ENGINE, engine.toString(),
+                        Setting.RPC_PORT, String.valueOf(port),
+                        Setting.GOSSIP_PORT, String.valueOf(port + 1),
+                        Setting.RAFT_PORT, String.valueOf(port + 2),
+                        Setting.ADMIN_PORT, String.valueOf(first.adminPort()),
+                        Setting.KAFKA_PORT, String.valueOf(servesKafka() ? first.kafkaPort() : 0));
+        var _ = AgentConfig.of(Configuration.withoutFile(flags, variables));
+        return this;
     }
 
     private static String lines(
