@@ -9,7 +9,7 @@ import { GROUP_COLUMNS } from './groups.js';
 /** @typedef {import('./topics.js').Topic} Topic */
 /** @typedef {{name: string, isReached: boolean, hasVote: boolean, status?: any}} ClusterNode */
 /** @typedef {import('./view.js').Result} Result */
-/** @typedef {{node: string, differences: string[], isDraining: boolean}} Note */
+/** @typedef {{node: string, differences: string[], isDraining: boolean, unencryptedListeners?: string[]}} Note */
 /** @typedef {['good' | 'warn' | 'bad', string]} Finding */
 
 const ROWS = 5; // of topics, and of groups
@@ -177,7 +177,9 @@ export function overview({ root, signal }) {
   /** @type {(name: string) => (HTMLElement | string)[]} */
   function marks(name) {
     const note = notes.find((one) => one.node === name);
-    return [note?.differences.length && badge('differs', 'warn'), note?.isDraining && badge('draining')].filter(Boolean).flatMap((mark) => [' ', mark]);
+    const plain = note?.unencryptedListeners ?? []; // absent on a node of an earlier version
+    const badges = [note?.differences.length && badge('differs', 'warn'), note?.isDraining && badge('draining'), plain.length && badge('unencrypted', 'warn')];
+    return [...badges.filter(Boolean).flatMap((mark) => [' ', mark]), ...plain.map((listener) => box('quiet listener', listener))];
   }
 
   /** @returns {void} */

@@ -25,6 +25,21 @@ final class ConsoleNotesTest {
     }
 
     @Test
+    void namesTheListenersWithoutTls() {
+        StringWriter text = new StringWriter();
+
+        ConsoleNotes.parse(
+                        "{\"nodes\": [{\"node\": \"c\", \"unencryptedListeners\": [\"A://c:1\","
+                            + " \"B://c:2\"]}]}")
+                .orElseThrow()
+                .print(new PrintWriter(text));
+
+        assertThat(text.toString().lines())
+                .containsExactly(
+                        "c serves Kafka's clients without encryption on A://c:1 and B://c:2");
+    }
+
+    @Test
     void ignoresAPageThatIsNoJson() {
         assertThat(ConsoleNotes.parse("<html>")).isEmpty();
     }

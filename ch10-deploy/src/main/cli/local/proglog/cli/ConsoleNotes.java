@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import java.util.List;
 import java.util.Optional;
 import proglog.logs.v1.NodeNote;
 import tools.jackson.core.JacksonException;
@@ -28,9 +29,13 @@ final class ConsoleNotes {
     private static NodeNote note(JsonNode json) {
         return NodeNote.newBuilder()
                 .setNode(json.path("node").asString())
-                .addAllDifferences(
-                        json.path("differences").valueStream().map(JsonNode::asString).toList())
+                .addAllDifferences(texts(json.path("differences")))
+                .addAllUnencryptedListeners(texts(json.path("unencryptedListeners")))
                 .setIsDraining(json.path("isDraining").asBoolean())
                 .build();
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asString).toList();
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import proglog.StandardOutput;
@@ -18,10 +19,10 @@ import proglog.grpc.WaitNotice;
         description = {
             "Prints the role and progress of each node of the local cluster in the default log. The"
                 + " lag is the number of Raft entries that a node is behind, as reported by the"
-                + " leader. Standard error shows the cluster's format, the nodes that are draining"
-                + " or whose files or settings differ, and a table of the partitions. While the"
-                + " cluster does not run, the command prints the node of `proglog dev`, if there is"
-                + " one."
+                + " leader. Standard error shows the cluster's format, the nodes that are draining,"
+                + " whose files or settings differ, or that have a listener without TLS, and a"
+                + " table of the partitions. While the cluster does not run, the command prints the"
+                + " node of `proglog dev`, if there is one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -106,10 +107,14 @@ final class StatusCommand extends LocalCommand {
         }
     }
 
+    // The node whose ports `proglog dev` has by default.
+    private LocalNode inPlaceOfDev() {
+        return new LocalNode(directory().path(), 0, context().defaultPort());
+    }
+
     private List<NodeState> find() throws IOException {
         if (RunningNode.findAll(directory().nodes()).isEmpty()) {
-            Optional<NodeState> dev =
-                    NodeState.ofDev(new LocalNode(directory().path(), 0, context().defaultPort()));
+            Optional<NodeState> dev = NodeState.ofDev(inPlaceOfDev());
             if (dev.isPresent()) {
                 return List.of(dev.get());
             }
@@ -174,8 +179,10 @@ final class StatusCommand extends LocalCommand {
 
     // Each node of this version knows about all nodes.
     private void printNotes(Map<String, NodeMetrics> responding) throws IOException {
-        directory().nodes().stream()
-                .filter(node -> responding.containsKey(node.name()))
+        (responding.containsKey(DevCommand.NODE)
+                        ? Stream.of(inPlaceOfDev())
+                        : directory().nodes().stream()
+                                .filter(node -> responding.containsKey(node.name())))
                 .flatMap(node -> ConsoleNotes.of(node).stream())
                 .findFirst()
                 .ifPresent(notes -> notes.print(err()));

@@ -5,14 +5,24 @@ import java.util.List;
 import proglog.VisibleText;
 import proglog.logs.v1.NodeNote;
 
-/// What `status` and `servers` say about the nodes that differ from the others, or are being
-/// emptied.
+/// What `status` and `servers` say about the nodes that differ from the others, are being emptied,
+/// or have a listener without TLS.
 record NodeNotes(List<NodeNote> notes) {
 
     void print(PrintWriter out) {
         for (NodeNote note : notes) {
             List.copyOf(note.getDifferencesList())
                     .forEach(text -> out.println("warning: " + VisibleText.line(text)));
+            if (note.getUnencryptedListenersCount() > 0) {
+                out.println(
+                        VisibleText.line(
+                                "%s serves Kafka's clients without encryption on %s"
+                                        .formatted(
+                                                note.getNode(),
+                                                String.join(
+                                                        " and ",
+                                                        note.getUnencryptedListenersList()))));
+            }
             if (note.getIsDraining()) {
                 out.println(
                         "%s is draining: a rebalance empties it, and new replicas avoid it"
