@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Validation of the data directory.
@@ -26,6 +29,22 @@ final class DataDirectoryTest {
         new DataDirectory(data).prepare();
 
         assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void isClosedToOtherUsersButKeepsAGroupThatWasGivenAccess() throws IOException {
+        Path made = folder.resolve("made");
+        Path given = Files.createDirectory(folder.resolve("given"));
+        Files.setPosixFilePermissions(given, PosixFilePermissions.fromString("rwxrwxr-x"));
+
+        new DataDirectory(made).prepare();
+        new DataDirectory(given).prepare();
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made)))
+                .isEqualTo("rwx------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(given)))
+                .isEqualTo("rwxrwx---");
     }
 
     @Test
