@@ -35,6 +35,12 @@ public interface Authorizer {
         return false;
     }
 
+    /// These rules as they apply to the client of the current gRPC call, for use on any thread.
+    /// Chapter 10's rules may depend on the client's address.
+    default Authorizer inCall() {
+        return this;
+    }
+
     /// A number that changes whenever the rules change.
     ///
     /// A result of [#permits] stays valid while this number equals its value from before that call.

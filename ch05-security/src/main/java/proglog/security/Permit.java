@@ -12,7 +12,7 @@ final class Permit {
     private volatile long permittedAt = Long.MIN_VALUE; // generation of the last grant
 
     Permit(Authorizer authorizer, Subject subject, Access access) {
-        this.authorizer = authorizer;
+        this.authorizer = authorizer.inCall();
         this.subject = subject;
         this.access = access;
     }
