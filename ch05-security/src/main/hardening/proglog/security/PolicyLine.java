@@ -34,9 +34,13 @@ record PolicyLine(AccessModel model, List<String> values) {
     /// The verdict on all fields but the subject.
     Verdict verdict() {
         if (object().equals(Authorizer.ACCESS)) {
-            return field("p_act").equals(Action.MANAGE.policyName())
+            return CasbinEngine.ON_ACCESS.stream()
+                            .map(Action::policyName)
+                            .anyMatch(field("p_act")::equals)
                     ? new Verdict(true, Optional.empty())
-                    : warning("can never match: write manage as the action on " + object());
+                    : warning(
+                            "can never match: write manage or consume as the action on "
+                                    + object());
         }
         PolicyLine allowing = with("p_sub", UNKNOWN_SUBJECT).with("p_eft", "allow");
         CasbinEngine engine = engine(allowing);

@@ -23,21 +23,23 @@ final class CasbinEngine {
     // before a reload.
     private static final ReentrantLock GLOBAL_LOCK = new ReentrantLock();
 
+    /// The actions on [Authorizer#ACCESS]: to change users and rules, and to back up their hashes.
+    static final List<Action> ON_ACCESS = List.of(Action.MANAGE, Action.CONSUME);
+
     private final Enforcer enforcer;
     private final List<String> logs; // and groups: one for each name or pattern in the policy
 
-    private final Set<String> administrators; // that a line for Authorizer.ACCESS names
+    private final Set<AclEntry> onAccess; // the lines that name Authorizer.ACCESS
     private final String model;
     private final List<String> policy;
 
     private CasbinEngine(Enforcer enforcer, String model, List<String> policy) {
         this.model = model;
         this.policy = policy;
-        this.administrators =
+        this.onAccess =
                 PolicyEntries.of(enforcer.getModel(), line -> line.contains(Authorizer.ACCESS))
                         .filter(one -> one.isAllowed() && one.object().equals(Authorizer.ACCESS))
-                        .filter(one -> one.action() == Action.MANAGE)
-                        .map(one -> one.subject().name())
+                        .filter(one -> ON_ACCESS.contains(one.action()))
                         .collect(Collectors.toUnmodifiableSet());
         this.logs =
                 enforcer.getPolicy().stream()
@@ -98,8 +100,7 @@ final class CasbinEngine {
         }
         // Neither a pattern nor the matcher alone may grant this.
         if (object.equals(Authorizer.ACCESS)) {
-            return action == Action.MANAGE
-                    && administrators.contains(subject)
+            return onAccess.contains(new AclEntry(new Subject(subject), object, action, true))
                     && matches(subject, object, action);
         }
         // A pattern that was written for topics and groups grants no transactional id.

@@ -76,4 +76,13 @@ final class KafkaPrincipalsTest {
             assertThat(rules.permits(BOB, Authorizer.ACCESS, Action.MANAGE)).isTrue();
         }
     }
+
+    @Test
+    void aLineThatReadsTheHashesChangesNothing() throws IOException {
+        try (var rules = open(AccessListFiles.PLAIN, "p, bob, logs/cluster:access, consume")) {
+            assertThat(rules.permits(BOB, Authorizer.ACCESS, Action.CONSUME)).isTrue();
+            assertThat(rules.permits(BOB, Authorizer.ACCESS, Action.MANAGE)).isFalse();
+            assertThat(rules.permits(EVE, Authorizer.ACCESS, Action.CONSUME)).isFalse();
+        }
+    }
 }
