@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import proglog.Bytes;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -129,7 +130,8 @@ record CatalogueEditor(
                 asked);
     }
 
-    /// Proposes what `missing` finds missing in the current catalogue, until that is nothing.
+    /// Proposes what `missing` finds missing in the current catalogue, until that is nothing. Each
+    /// proposal needs the thread's [Mandate], which the change itself may end.
     CatalogueState converge(
             String what, Function<CatalogueState, Optional<Change>> missing, Deadline asked) {
         Deadline deadline = asked.atMost(PATIENCE);
@@ -139,12 +141,16 @@ record CatalogueEditor(
             try {
                 CatalogueState all = hasApplied ? catalogue.state() : current(deadline);
                 hasApplied = false;
+                if (!mayHaveChanged) {
+                    Mandate.check();
+                }
                 Optional<Change> change = missing.apply(all);
                 if (change.isEmpty()) {
                     return all;
                 }
+                Change authorized = authorized(change.get(), all);
                 mayHaveChanged = true;
-                hasApplied = send(change.get(), deadline);
+                hasApplied = send(authorized, deadline);
             } catch (CommitLogException failure) {
                 if (!deadline.pause(PAUSE)) {
                     throw mayHaveChanged
@@ -154,6 +160,14 @@ record CatalogueEditor(
                 }
             }
         }
+    }
+
+    // The rules that the check sees are no older than those of `all`.
+    private static Change authorized(Change change, CatalogueState all) {
+        Mandate.check();
+        return Mandate.isPresent()
+                ? change.toBuilder().setAuthorizedAt(all.getRegistry().getRevision()).build()
+                : change;
     }
 
     /// Applies `change` to `partition`, unless the partition was deleted or has a new generation.
@@ -243,10 +257,14 @@ record CatalogueEditor(
         }
     }
 
-    /// Replicates `change`, if this node leads.
+    /// Replicates `change`, if this node leads. Does nothing if users or rules have changed since
+    /// its authorization; its sender then finds it missing, and checks again.
     void propose(Change change, Deadline deadline) {
-        var _ =
-                deadline.await(
-                        cluster.propose(cluster.leadership().term(), Catalogue.command(change)));
+        if (change.hasAuthorizedAt()
+                && change.getAuthorizedAt() < catalogue.state().getRegistry().getRevision()) {
+            return;
+        }
+        Bytes command = Catalogue.command(change.toBuilder().clearAuthorizedAt().build());
+        var _ = deadline.await(cluster.propose(cluster.leadership().term(), command));
     }
 }

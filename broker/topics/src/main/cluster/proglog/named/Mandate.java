@@ -1,0 +1,29 @@
+package proglog.named;
+
+import java.util.function.Supplier;
+
+/// The permission by which the current thread changes the catalogue for a client.
+///
+/// A port authorizes a request by the rules that its node knows, which are old on a node that is
+/// cut off. So the [CatalogueEditor] repeats the check when it has caught up, and the leader drops
+/// a change whose check is older than the leader's rules. A node's own changes have no mandate.
+final class Mandate {
+
+    private static final ScopedValue<Runnable> CHECK = ScopedValue.newInstance();
+
+    private Mandate() {}
+
+    /// Runs `work`; `check` throws if the client has lost its permission.
+    static <T> T under(Runnable check, Supplier<T> work) {
+        return ScopedValue.where(CHECK, check).call(work::get);
+    }
+
+    static boolean isPresent() {
+        return CHECK.isBound();
+    }
+
+    /// Throws unless the client has the permission by the rules that this node knows now.
+    static void check() {
+        CHECK.orElse(() -> {}).run();
+    }
+}
