@@ -24,7 +24,8 @@ import proglog.named.v1.Reseed;
 /// Thread-safe; only one thread applies commands.
 ///
 /// Partitions and registry each have their own kind of command and their own snapshot section.
-/// Those stop an older node, which would otherwise lose that part.
+/// Those stop an older node, which would otherwise lose that part. A third kind stops the nodes
+/// that would take a denial for a permission.
 final class Catalogue {
 
     private final Runnable onChange;
@@ -64,9 +65,14 @@ final class Catalogue {
     }
 
     static Bytes command(Change change) {
-        return CommandKind.command(
-                change.hasRegistry() ? CommandKind.REGISTRY : CommandKind.CATALOGUE,
-                change.toByteArray());
+        return CommandKind.command(kind(change), change.toByteArray());
+    }
+
+    private static byte kind(Change change) {
+        if (change.getFormat() >= ClusterFormat.DENIALS) {
+            return CommandKind.DENIALS;
+        }
+        return change.hasRegistry() ? CommandKind.REGISTRY : CommandKind.CATALOGUE;
     }
 
     /// The catalogue after `change`, which is the entry at `index`.
@@ -178,7 +184,9 @@ final class Catalogue {
                         CommandKind.CATALOGUE,
                         all.toBuilder().clearRegistry().build().toByteArray(),
                         CommandKind.REGISTRY,
-                        all.getRegistry().toByteArray()));
+                        all.getRegistry().toByteArray(),
+                        CommandKind.DENIALS,
+                        new byte[all.getFormat() >= ClusterFormat.DENIALS ? 1 : 0]));
     }
 
     void restore(Map<Byte, byte[]> sections) throws IOException {

@@ -27,8 +27,11 @@ final class ClusterFormat {
     /// The groups' partition stores groups of the consumer protocol of KIP-848.
     static final int EPOCH_GROUPS = 6;
 
+    /// The registry holds any of Kafka's ACL bindings: also those that deny, or name a host.
+    static final int DENIALS = 7;
+
     /// The newest format that this node reads.
-    static final int OWN = EPOCH_GROUPS;
+    static final int OWN = DENIALS;
 
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";

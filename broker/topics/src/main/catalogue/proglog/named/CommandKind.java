@@ -18,6 +18,7 @@ import proglog.Bytes;
 /// | 9 | a partition | a transaction's marker | the [PartitionTransactions] |
 /// | 10 | `kafka:groups` | a change of a transactional id | all transactional ids |
 /// | 11 | `kafka:groups` | a change of members in the protocol of KIP-848 | the [Rosters] |
+/// | 12 | the default log | as 8, and begins [ClusterFormat#DENIALS] | marks that format |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;
@@ -28,6 +29,7 @@ final class CommandKind {
     static final byte MARKER = 9;
     static final byte TRANSACTIONS = 10;
     static final byte ROSTERS = 11;
+    static final byte DENIALS = 12;
 
     private CommandKind() {}
 

@@ -17,7 +17,9 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
 
     @Override
     public boolean owns(byte kind) {
-        return kind == CommandKind.CATALOGUE || kind == CommandKind.REGISTRY;
+        return kind == CommandKind.CATALOGUE
+                || kind == CommandKind.REGISTRY
+                || kind == CommandKind.DENIALS;
     }
 
     // A node that has repaired its files starts its engine again.

@@ -10,6 +10,7 @@ import proglog.named.v1.Change;
 import proglog.named.v1.NodeEntry;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.Registry;
+import proglog.named.v1.RegistryChange;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.UserEntry;
 
@@ -81,6 +82,23 @@ final class RegistryChangesTest {
         assertThat(restored.state()).isEqualTo(catalogue.state());
         assertThat(restored.state().getFormat()).isEqualTo(4);
         assertThat(restored.isInUse()).isFalse();
+    }
+
+    @Test
+    void theFormatOfDenialsHasACommandAndASectionThatStopAnOlderNode() {
+        var _ = apply(5, Registry.getDefaultInstance(), FIRST);
+        assertThat(catalogue.snapshot().get((byte) 12)).isEmpty();
+        Bytes command =
+                Catalogue.command(
+                        Change.newBuilder()
+                                .setRegistry(RegistryChange.newBuilder().setRevision(5))
+                                .setFormat(ClusterFormat.DENIALS)
+                                .build());
+
+        catalogue.apply(6, CommandKind.content(command));
+
+        assertThat(command.byteAt(0)).isEqualTo((byte) 12);
+        assertThat(catalogue.snapshot().get((byte) 12)).isNotEmpty();
     }
 
     @Test
