@@ -1,33 +1,42 @@
 package proglog.named;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import proglog.LogUnavailableException;
 import proglog.named.v1.AccessChanged;
 import proglog.named.v1.AccessGrpc;
 import proglog.named.v1.ChangeRulesRequest;
 import proglog.named.v1.ChangeUserRequest;
+import proglog.named.v1.CheckAccessRequest;
+import proglog.named.v1.CheckAccessResponse;
+import proglog.named.v1.Credential;
+import proglog.named.v1.ImportRulesRequest;
 import proglog.named.v1.ListAccessRequest;
 import proglog.named.v1.ListAccessResponse;
 import proglog.named.v1.Registry;
-import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleLine;
 import proglog.named.v1.UserEntry;
 import proglog.security.AclEntry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
-import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
 /// The service `named.v1.Access`, for `proglog user` and `proglog acl`. Thread-safe.
 final class AccessService extends AccessGrpc.AccessImplBase {
 
     private static final String LIST = AccessGrpc.getListAccessMethod().getFullMethodName();
+    private static final String CHECK = AccessGrpc.getCheckAccessMethod().getFullMethodName();
+    private static final Set<String> READING = Set.of(LIST, CHECK);
+    private static final String[] ACL_FILES = {"ACL model file", "ACL policy file"};
+    private static final String USERS_FILE = "users file";
 
     private final StoredAccess stored;
     private final ClusterAcl acl;
@@ -40,19 +49,23 @@ final class AccessService extends AccessGrpc.AccessImplBase {
     }
 
     static Map<String, List<Action>> actions() {
-        return Map.of(
-                LIST,
-                List.of(Action.INSPECT),
-                AccessGrpc.getChangeUserMethod().getFullMethodName(),
-                List.of(Action.MANAGE),
-                AccessGrpc.getChangeRulesMethod().getFullMethodName(),
-                List.of(Action.MANAGE));
+        return AccessGrpc.getServiceDescriptor().getMethods().stream()
+                .map(MethodDescriptor::getFullMethodName)
+                .collect(
+                        Collectors.toMap(
+                                method -> method,
+                                method ->
+                                        List.of(
+                                                READING.contains(method)
+                                                        ? Action.INSPECT
+                                                        : Action.MANAGE)));
     }
 
-    /// The object of `method`, if this service has it. The list checks its caller itself.
+    /// The object of `method`, if this service has it. The methods that read check their caller
+    /// themselves.
     static Optional<String> object(String method) {
         return method.startsWith(AccessGrpc.SERVICE_NAME + "/")
-                ? Optional.of(method.equals(LIST) ? Authorizer.ANYTHING : Authorizer.ACCESS)
+                ? Optional.of(READING.contains(method) ? Authorizer.ANYTHING : Authorizer.ACCESS)
                 : Optional.empty();
     }
 
@@ -68,14 +81,21 @@ final class AccessService extends AccessGrpc.AccessImplBase {
     @Override
     public void listAccess(
             ListAccessRequest request, StreamObserver<ListAccessResponse> responses) {
-        Calls.respond(responses, () -> list(caller()));
+        Calls.respond(responses, () -> list(request));
     }
 
-    private ListAccessResponse list(Subject caller) {
-        if (!acl.permits(caller, Authorizer.ACCESS, Action.MANAGE)) {
-            new CallerPermissions(acl, caller).require(Authorizer.EVERYTHING, Action.INSPECT, LIST);
+    // Returns whether the node has caught up. If it has, the check sees the current rules.
+    private boolean refreshFor(String method) {
+        Subject caller = caller();
+        boolean isCurrent = stored.refresh();
+        if (!acl.inCall().permits(caller, Authorizer.ACCESS, Action.MANAGE)) {
+            CallerPermissions.inCall(acl).require(Authorizer.EVERYTHING, Action.INSPECT, method);
         }
-        boolean isStale = !stored.refresh();
+        return isCurrent;
+    }
+
+    private ListAccessResponse list(ListAccessRequest request) {
+        boolean isStale = !refreshFor(LIST);
         Registry all = stored.known().orElseGet(stored::current);
         ListAccessResponse.Builder list =
                 ListAccessResponse.newBuilder()
@@ -91,24 +111,74 @@ final class AccessService extends AccessGrpc.AccessImplBase {
                     .setObject(entry.object())
                     .setAction(entry.action().policyName());
         }
-        Set<String> ofFile = stored.usersOfFile().keySet();
-        Set<String> names = new TreeSet<>(ofFile);
-        names.addAll(all.getUsersMap().keySet());
-        for (String name : names) {
-            list.addUsersBuilder()
-                    .setName(name)
-                    .setIsStored(all.containsUsers(name))
-                    .setIsInFile(ofFile.contains(name))
-                    .setHasOldPassword(
-                            all.containsUsers(name)
-                                    && all.getUsersOrThrow(name).getPreviousId() != 0);
+        Map<String, UserEntry> ofFile = stored.usersOfFile();
+        Map<String, UserEntry> users = new TreeMap<>(ofFile);
+        users.putAll(all.getUsersMap());
+        users.forEach((name, user) ->
+                list.addUsersBuilder()
+                        .setName(name)
+                        .setIsStored(all.containsUsers(name))
+                        .setIsInFile(ofFile.containsKey(name))
+                        .setHasOldPassword(user.getPreviousId() != 0)
+                        .setMayHaveSeveralPasswords(Passwords.mayHaveSeveral(user))
+                        .addAllMechanisms(
+                                user.getCredentialsList().stream()
+                                        .map(Credential::getMechanism)
+                                        .sorted()
+                                        .toList()));
+        return list.addAllLaggingNodes(request.getAsksAllNodes() ? stored.lagging(all) : List.of())
+                .build();
+    }
+
+    @Override
+    public void checkAccess(
+            CheckAccessRequest request, StreamObserver<CheckAccessResponse> responses) {
+        Calls.respond(responses, () -> check(request.getRequest()));
+    }
+
+    private CheckAccessResponse check(RuleLine request) {
+        List<String> stale =
+                refreshFor(CHECK)
+                        ? List.of()
+                        : List.of(
+                                "no majority of the nodes has confirmed the rules of %s, so they may be stale"
+                                        .formatted(node));
+        if (stored.known().isEmpty()) {
+            throw new LogUnavailableException(node + " has not loaded the cluster's rules yet");
         }
-        return list.build();
+        Explanation found = Explanation.ofRequest(acl, node, request);
+        return CheckAccessResponse.newBuilder()
+                .setIsAllowed(found.isAllowed())
+                .addAllReasons(found.reasons(found.isAllowed()))
+                .addAllNotes(found.notes())
+                .addAllNotes(stale)
+                .addAllNotes(stored.differences(ACL_FILES))
+                .build();
+    }
+
+    // A node with other files may decide otherwise than the stored change suggests.
+    private void respond(
+            MethodDescriptor<?, AccessChanged> method,
+            StreamObserver<AccessChanged> responses,
+            Function<Subject, AccessChanged> change,
+            String... files) {
+        Calls.respond(
+                responses,
+                () ->
+                        CallerPermissions.inCall(acl)
+                                .managing(Authorizer.ACCESS, method, () -> change.apply(caller()))
+                                .toBuilder()
+                                .addAllWarnings(stored.differences(files))
+                                .build());
     }
 
     @Override
     public void changeUser(ChangeUserRequest request, StreamObserver<AccessChanged> responses) {
-        Calls.respond(responses, () -> change(request, caller()));
+        respond(
+                AccessGrpc.getChangeUserMethod(),
+                responses,
+                caller -> change(request, caller),
+                USERS_FILE);
     }
 
     private AccessChanged change(ChangeUserRequest request, Subject caller) {
@@ -177,68 +247,26 @@ final class AccessService extends AccessGrpc.AccessImplBase {
 
     @Override
     public void changeRules(ChangeRulesRequest request, StreamObserver<AccessChanged> responses) {
-        Calls.respond(
+        respond(
+                AccessGrpc.getChangeRulesMethod(),
                 responses,
-                () ->
+                caller ->
                         request.getRemoves()
-                                ? remove(request.getRulesList(), caller())
-                                : add(request.getRulesList(), caller()));
+                                ? rules(caller).remove(request.getRulesList())
+                                : rules(caller).add(request.getRulesList()),
+                ACL_FILES);
     }
 
-    private AccessChanged add(List<RuleLine> lines, Subject caller) {
-        List<RuleEntry> rules =
-                lines.stream().flatMap(line -> RuleLines.parse(line).stream()).toList();
-        AccessChanged.Builder changed = stored.add(rules, caller).toBuilder();
-        for (RuleLine line : lines) {
-            if (!isAllowed(line) && stored.known().isPresent()) {
-                changed.addWarnings(
-                        "the policy file of %s denies '%s', and a denial wins"
-                                .formatted(node, text(line)));
-            }
-        }
-        return changed.build();
+    private RuleChanges rules(Subject caller) {
+        return new RuleChanges(stored, acl, node, caller);
     }
 
-    private AccessChanged remove(List<RuleLine> lines, Subject caller) {
-        List<RuleEntry> all = stored.current().getRulesList();
-        Set<RuleEntry> ofFile = Set.copyOf(acl.ofFile(true));
-        Set<RuleEntry> removed = new HashSet<>();
-        for (RuleLine line : lines) {
-            List<RuleEntry> named = RuleLines.parse(line);
-            if (named.stream().anyMatch(ofFile::contains)
-                    && all.stream().map(RuleLines::plain).noneMatch(named::contains)) {
-                throw Rejection.failedPrecondition(
-                        "'%s' comes from the policy file of %s: remove its line from every node's file"
-                                .formatted(text(line), node));
-            }
-            List<RuleEntry> found =
-                    all.stream().filter(one -> named.contains(RuleLines.plain(one))).toList();
-            if (found.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "the cluster stores no rule '%s', so nothing was removed; see proglog acl list"
-                                .formatted(text(line)));
-            }
-            removed.addAll(found);
-        }
-        AccessChanged.Builder changed = stored.remove(removed, caller).toBuilder();
-        lines.stream()
-                .filter(this::isAllowed)
-                .forEach(line ->
-                        changed.addWarnings(
-                                "another rule still allows '%s'; see proglog acl list"
-                                        .formatted(text(line))));
-        return changed.build();
-    }
-
-    private boolean isAllowed(RuleLine line) {
-        Subject subject = new Subject(PrincipalName.of(line.getPrincipal()));
-        return RuleLines.parse(line).stream()
-                .allMatch(rule ->
-                        acl.allows(
-                                subject, rule.getResource(), rule.getName(), rule.getOperation()));
-    }
-
-    private static String text(RuleLine line) {
-        return String.join(" ", line.getPrincipal(), line.getObject(), line.getAction());
+    @Override
+    public void importRules(ImportRulesRequest request, StreamObserver<AccessChanged> responses) {
+        respond(
+                AccessGrpc.getImportRulesMethod(),
+                responses,
+                caller -> stored.add(request.getRulesList(), caller),
+                ACL_FILES);
     }
 }

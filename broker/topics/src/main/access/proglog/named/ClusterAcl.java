@@ -1,15 +1,21 @@
 package proglog.named;
 
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import proglog.named.v1.RuleEntry;
@@ -20,19 +26,37 @@ import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 
-/// The ACL of a node: a request is allowed if the policy file allows it, or if a stored rule allows
-/// it and the file does not deny it. Thread-safe, and without locks.
+/// The ACL of a node: a request is allowed if the policy file or a stored rule allows it, and
+/// neither denies it. Thread-safe, and without locks.
 ///
-/// Until the node has loaded the stored rules, only the file counts. As an interceptor, this class
-/// tells the client of a call that is denied meanwhile to retry.
+/// One exception keeps a way back in: no stored denial on the cluster binds a subject that the file
+/// lets change users and rules.
+///
+/// A stored rule may be limited to a host or to a distinguished name. So each port asks the ACL
+/// [#from] its client; without that, every such denial applies, and no other such rule does.
+///
+/// Until the node has loaded the stored rules, only their denials count. As an interceptor, this
+/// class tells the client of a call that is denied meanwhile to retry.
 public final class ClusterAcl implements Authorizer, ServerInterceptor {
 
-    private final Authorizer file;
+    private static final Context.Key<Origin> ORIGIN =
+            Context.keyWithDefault("proglog.origin", Origin.UNKNOWN);
+
+    /// No topic has this character, so a name with it stands for the names that no rule spells out.
+    static final String OTHER = "~";
+
+    private final FileRules file;
     private final Supplier<AccessVersion> stored;
+    private final Origin origin;
 
     ClusterAcl(Authorizer file, Supplier<AccessVersion> stored) {
+        this(new FileRules(file), stored, Origin.UNKNOWN);
+    }
+
+    private ClusterAcl(FileRules file, Supplier<AccessVersion> stored, Origin origin) {
         this.file = file;
         this.stored = stored;
+        this.origin = origin;
     }
 
     /// `rules` itself, or else an ACL that has only those rules.
@@ -42,57 +66,162 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 : new ClusterAcl(rules, () -> AccessVersion.EMPTY);
     }
 
+    /// This ACL for a client that connects from `address`.
+    ///
+    /// @param certificate empty unless the client's name comes from it
+    public ClusterAcl from(InetSocketAddress address, Optional<X509Certificate> certificate) {
+        return from(Origin.of(address, certificate));
+    }
+
+    ClusterAcl from(Origin client) {
+        return new ClusterAcl(file, stored, client);
+    }
+
+    @Override
+    public ClusterAcl inCall() {
+        return from(ORIGIN.get());
+    }
+
+    /// Runs `work`, which may change the catalogue for a client. `check` runs again whenever `work`
+    /// has caught up with the catalogue that it changes, and throws if the client may no longer do
+    /// so.
+    public static <T> T whilePermitted(Runnable check, Supplier<T> work) {
+        return Mandate.under(check, work);
+    }
+
     /// Stored rules allow an action only if they allow all its operations.
     @Override
     public boolean permits(Subject subject, String object, Action action) {
-        RuleIndex rules = stored.get().rules();
-        return (rules.hasRuleFor(subject) && isStored(rules, subject, object, action))
-                || file.permits(subject, object, action);
+        return object.equals(ANYTHING)
+                ? allowing(subject).anyMatch(Permission::grantsSomething)
+                        || file.permits(subject, object, action)
+                : decide(subject, object, action).isAllowed();
     }
 
-    private boolean isStored(RuleIndex rules, Subject subject, String object, Action action) {
-        if (object.equals(ANYTHING)) {
-            return true;
-        }
-        Optional<Permission> found = Permission.of(object, action);
-        if (found.isEmpty()) {
-            return false;
-        }
-        Permission needed = found.get();
-        for (Operation operation : needed.operations()) {
-            if (!rules.allows(subject, needed.resource(), needed.name(object), operation)) {
-                return false;
-            }
-        }
-        return !file.denies(subject, object, action);
+    private Stream<RuleEntry> allowing(Subject subject) {
+        return rules().of(subject)
+                .filter(rule -> rule.appliesTo(origin))
+                .map(Rule::entry)
+                .filter(rule -> !rule.getDenies());
     }
 
-    /// Whether `subject` may perform one of Kafka's operations. In the file, any action on a
-    /// resource allows describing it.
+    /// In `object`, the name `*` asks for all resources of the type.
+    Decision decide(Subject subject, String object, Action action) {
+        Optional<Permission> needed = Permission.of(object, action);
+        return withFile(
+                needed.map(one -> stored(subject, one, one.name(object))).orElse(Decision.NO_RULE),
+                () -> file.permits(subject, object, action),
+                () -> denies(subject, object, action));
+    }
+
+    private Decision stored(Subject subject, Permission needed, String name) {
+        List<Rule> rules = matching(subject, needed.resource(), name);
+        if (rules.isEmpty()) {
+            return Decision.NO_RULE;
+        }
+        return needed.operations().stream()
+                .map(operation ->
+                        operation == OPERATION_CREATE
+                                ? onClusterOr(subject, rules, operation)
+                                : RuleIndex.decide(rules, origin, operation))
+                .reduce(Decision::and)
+                .orElseThrow();
+    }
+
+    /// The stored rules that bear on `name`, whatever their origin is; `*` stands for all names.
+    List<Rule> matching(Subject subject, Resource resource, String name) {
+        return name.equals(Permission.ANY_NAME)
+                ? rules().onAll(subject, resource)
+                : on(subject, resource, name);
+    }
+
+    private List<Rule> on(Subject subject, Resource resource, String name) {
+        List<Rule> rules = rules().on(subject, resource, name);
+        boolean isOfCluster =
+                resource == RESOURCE_CLUSTER || resource == Resource.RESOURCE_PASSWORD_HASHES;
+        return isOfCluster && file.isAdministrator(subject)
+                ? rules.stream().filter(rule -> !rule.entry().getDenies()).toList()
+                : rules;
+    }
+
+    private Decision onClusterOr(Subject subject, List<Rule> ofTopic, Operation operation) {
+        Decision ofCluster = storedOnCluster(subject, operation);
+        return ofCluster.isAllowed() ? ofCluster : RuleIndex.decide(ofTopic, origin, operation);
+    }
+
+    private Decision storedOnCluster(Subject subject, Operation operation) {
+        return RuleIndex.decide(
+                on(subject, RESOURCE_CLUSTER, Permission.CLUSTER_NAME), origin, operation);
+    }
+
+    private static Decision withFile(
+            Decision stored, BooleanSupplier fileAllows, BooleanSupplier fileDenies) {
+        if (stored.isStoredDenial()) {
+            return stored;
+        } else if (stored.isAllowed()) {
+            return fileDenies.getAsBoolean() ? Decision.DENIED_BY_FILE : stored;
+        } else if (fileAllows.getAsBoolean()) {
+            return Decision.ALLOWED_BY_FILE;
+        }
+        return fileDenies.getAsBoolean() ? Decision.DENIED_BY_FILE : Decision.NO_RULE;
+    }
+
+    /// Whether `subject` may perform one of Kafka's operations on the resource `name`.
     public boolean allows(Subject subject, Resource resource, String name, Operation operation) {
-        List<Permission> all = Permission.on(resource);
-        List<Permission> own =
-                all.stream().filter(one -> one.operations().contains(operation)).toList();
-        Predicate<Permission> isDenied =
-                one -> file.denies(subject, one.object(name), one.action());
-        if (stored.get().rules().allows(subject, resource, name, operation)
-                && !(own.isEmpty() ? all : own).stream().allMatch(isDenied)) {
-            return true;
-        }
-        if (resource == Resource.RESOURCE_TRANSACTIONAL_ID
-                && hasAllTransactions(subject)
-                && all.stream().noneMatch(isDenied)) {
-            return true;
-        }
-        boolean describes =
-                operation == OPERATION_DESCRIBE || operation == OPERATION_DESCRIBE_CONFIGS;
-        return (describes ? all : own)
-                .stream().anyMatch(one -> file.permits(subject, one.object(name), one.action()));
+        Decision ofRules = RuleIndex.decide(on(subject, resource, name), origin, operation);
+        return withFile(ofRules, subject, resource, name, operation).isAllowed();
     }
 
-    // The partition of all groups stores the transactional ids, too.
-    private boolean hasAllTransactions(Subject subject) {
-        return file.permits(subject, GROUPS + "*", Action.MANAGE);
+    /// Whether `subject` may create or delete `topic`. As in Kafka, that `operation` on the cluster
+    /// is enough, even against a stored denial on the topic.
+    public boolean allowsOnClusterOrTopic(Subject subject, String topic, Operation operation) {
+        return decideOnClusterOrTopic(subject, topic, operation).isAllowed();
+    }
+
+    Decision decideOnClusterOrTopic(Subject subject, String topic, Operation operation) {
+        Decision ofRules =
+                onClusterOr(subject, matching(subject, RESOURCE_TOPIC, topic), operation);
+        return withFile(ofRules, subject, RESOURCE_TOPIC, topic, operation);
+    }
+
+    Decision decide(Subject subject, Resource resource, String name, Operation operation) {
+        Decision ofRules = RuleIndex.decide(matching(subject, resource, name), origin, operation);
+        return withFile(ofRules, subject, resource, name, operation);
+    }
+
+    private Decision withFile(
+            Decision stored, Subject subject, Resource resource, String name, Operation operation) {
+        return withFile(
+                stored,
+                () -> file.allows(subject, resource, name, operation),
+                () -> file.denies(subject, resource, name, operation));
+    }
+
+    /// Whether some topic, which need not exist, is open to `action` of `subject`.
+    public boolean permitsOnSomeTopic(Subject subject, Action action) {
+        Stream<String> ofRules =
+                allowing(subject)
+                        .filter(rule -> rule.getResource() == RESOURCE_TOPIC)
+                        .map(rule -> rule.getName() + (rule.getIsPrefix() ? OTHER : ""));
+        if (Stream.concat(Stream.of(OTHER), ofRules)
+                .anyMatch(name -> permits(subject, LOGS + name, action))) {
+            return true;
+        }
+        List<AclEntry> lines = file.entries(subject);
+        // A model's matcher may admit a subject that no line spells out.
+        return lines.isEmpty()
+                ? file.permits(subject, ANYTHING, action)
+                : lines.stream()
+                        .map(line -> line.object().replace("*", OTHER))
+                        .filter(object -> object.startsWith(LOGS) && !object.equals(ACCESS))
+                        .anyMatch(object -> permits(subject, object, action));
+    }
+
+    /// Whether lists on Kafka's port show `subject` every group and partition. Kafka's `Describe`
+    /// on the cluster does that; a policy file's `inspect` does not.
+    public boolean listsEverything(Subject subject) {
+        return storedOnCluster(subject, OPERATION_DESCRIBE).isAllowed()
+                && !denies(subject, EVERYTHING, Action.INSPECT);
     }
 
     /// Whether `subject` may see the transactional id `id`, as on Kafka's port.
@@ -108,34 +237,39 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 .toList();
     }
 
+    /// Whether the file denies the action.
     @Override
     public boolean denies(Subject subject, String object, Action action) {
-        return file.denies(subject, object, action);
+        return file.file().denies(subject, object, action);
     }
 
     /// The entries of the file, and those that they imply.
     @Override
     public List<AclEntry> entries() {
-        List<AclEntry> written = file.entries();
-        Stream<AclEntry> implied =
-                written.stream()
-                        .filter(one -> one.isAllowed() && one.action() == Action.MANAGE)
-                        .filter(one -> one.object().startsWith(GROUPS))
-                        .map(AclEntry::subject)
-                        .filter(this::hasAllTransactions)
-                        .map(one -> new AclEntry(one, TRANSACTIONS + "*", Action.PRODUCE, true));
-        return Stream.concat(written.stream(), implied).distinct().toList();
+        return file.entries();
+    }
+
+    FileRules file() {
+        return file;
+    }
+
+    private RuleIndex rules() {
+        return stored.get().rules();
     }
 
     // Both numbers only grow.
     @Override
     public long generation() {
-        return file.generation() + stored.get().registry().getRevision();
+        return file.file().generation() + stored.get().registry().getRevision();
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return next.startCall(stored.get().isLoaded() ? call : new EarlyCall<>(call), headers);
+        return Contexts.interceptCall(
+                Context.current().withValue(ORIGIN, Origin.of(call)),
+                stored.get().isLoaded() ? call : new EarlyCall<>(call),
+                headers,
+                next);
     }
 }

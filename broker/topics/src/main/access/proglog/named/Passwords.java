@@ -47,7 +47,9 @@ final class Passwords {
     /// `user` with only `password`. The connections that have logged in with it stay.
     static UserEntry replace(UserEntry user, String password) {
         if (matches(user.getCredentialsList(), password)) {
-            return entry(password, user.getCredentialsList(), user.getPasswordId()).build();
+            return user.getCredentialsCount() == MECHANISMS.size() && !mayHaveSeveral(user)
+                    ? retire(user)
+                    : entry(password, user.getCredentialsList(), user.getPasswordId()).build();
         }
         return matches(user.getPreviousList(), password)
                 ? entry(password, user.getPreviousList(), user.getPreviousId()).build()
@@ -74,13 +76,23 @@ final class Passwords {
         return user.toBuilder().clearPrevious().clearPreviousId().build();
     }
 
+    /// Whether the mechanisms of `user` may have different passwords. A users file and earlier
+    /// versions do not say so, but their own salts have other lengths than those of Kafka's tools.
+    static boolean mayHaveSeveral(UserEntry user) {
+        return user.getCredentialsCount() > 1
+                && !user.getHasOnePassword()
+                && user.getCredentialsList().stream()
+                        .anyMatch(one ->
+                                one.getSalt().size() * Byte.SIZE != bits(one.getMechanism()));
+    }
+
     static boolean matches(List<Credential> credentials, String password) {
         return !credentials.isEmpty()
                 && credentials.stream().allMatch(one -> hash(one, password).equals(one));
     }
 
     private static UserEntry.Builder entry(String password, List<Credential> salts, long id) {
-        UserEntry.Builder user = UserEntry.newBuilder().setPasswordId(id);
+        UserEntry.Builder user = UserEntry.newBuilder().setPasswordId(id).setHasOnePassword(true);
         for (String mechanism : MECHANISMS) {
             Credential salted =
                     salts.stream()

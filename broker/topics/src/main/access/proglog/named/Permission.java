@@ -13,6 +13,7 @@ import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_DEFAULT_LOG;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_GROUP;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_PASSWORD_HASHES;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TRANSACTIONAL_ID;
 
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Action;
@@ -63,6 +65,11 @@ record Permission(Resource resource, String object, Action action, List<Operatio
                             OPERATION_DESCRIBE),
                     row(RESOURCE_CLUSTER, Authorizer.ACCESS, Action.MANAGE, OPERATION_ALTER),
                     row(
+                            RESOURCE_PASSWORD_HASHES,
+                            Authorizer.ACCESS,
+                            Action.CONSUME,
+                            OPERATION_READ),
+                    row(
                             RESOURCE_DEFAULT_LOG,
                             Authorizer.EVERYTHING,
                             Action.PRODUCE,
@@ -104,7 +111,7 @@ record Permission(Resource resource, String object, Action action, List<Operatio
         return Optional.empty();
     }
 
-    /// Whether a rule may allow `operation` on `resource`.
+    /// Whether `operation` on `resource` has a word in `proglog acl`. Kafka's tools may store any.
     static boolean exists(Resource resource, Operation operation) {
         return on(resource).stream()
                 .anyMatch(one ->
@@ -112,6 +119,19 @@ record Permission(Resource resource, String object, Action action, List<Operatio
                                 || GENERAL.contains(operation)
                                 || (resource == RESOURCE_CLUSTER
                                         && OF_CLUSTER.contains(operation)));
+    }
+
+    static boolean grantsSomething(RuleEntry rule) {
+        return exists(rule.getResource(), rule.getOperation());
+    }
+
+    static boolean isWildcard(RuleEntry rule) {
+        return rule.getName().equals(ANY_NAME) && !rule.getIsPrefix();
+    }
+
+    /// Whether there can be several resources of this type.
+    static boolean hasNames(Resource resource) {
+        return on(resource).stream().allMatch(Permission::hasNames);
     }
 
     boolean hasNames() {

@@ -1,99 +1,108 @@
 package proglog.named;
 
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
-import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
-import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
-
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
-/// One version of the stored rules, arranged so that a question takes a few hash lookups.
-/// Immutable.
+/// One version of the stored rules, arranged so that a question takes a few hash lookups. It
+/// decides as Kafka's `StandardAuthorizer` does: a denial wins over every other rule. Immutable.
 final class RuleIndex {
 
-    private final Map<Key, Integer> operations = new HashMap<>(); // as bits
-    // For each principal that has a rule, the lengths of its prefixes.
-    private final Map<String, Set<Integer>> prefixLengths = new HashMap<>();
+    private final Map<String, OfPrincipal> byPrincipal = new HashMap<>();
 
-    private record Key(String principal, Resource resource, String name, boolean isPrefix) {}
+    private record Pattern(Resource resource, String name, boolean isPrefix) {}
+
+    private record OfPrincipal(
+            List<Rule> all, Map<Pattern, List<Rule>> byPattern, Set<Integer> prefixLengths) {
+
+        void add(Rule rule) {
+            RuleEntry entry = rule.entry();
+            all.add(rule);
+            byPattern
+                    .computeIfAbsent(
+                            new Pattern(entry.getResource(), entry.getName(), entry.getIsPrefix()),
+                            _ -> new ArrayList<>())
+                    .add(rule);
+            if (entry.getIsPrefix()) {
+                prefixLengths.add(entry.getName().length());
+            }
+        }
+
+        void collect(Resource resource, String name, List<Rule> found) {
+            collect(new Pattern(resource, name, false), found);
+            collect(new Pattern(resource, Permission.ANY_NAME, false), found);
+            for (int length : prefixLengths) {
+                if (length <= name.length()) {
+                    collect(new Pattern(resource, name.substring(0, length), true), found);
+                }
+            }
+        }
+
+        private void collect(Pattern pattern, List<Rule> found) {
+            found.addAll(byPattern.getOrDefault(pattern, List.of()));
+        }
+    }
 
     RuleIndex(List<RuleEntry> rules) {
-        for (RuleEntry rule : rules) {
-            String principal = PrincipalName.of(rule.getPrincipal());
-            operations.merge(
-                    new Key(principal, rule.getResource(), rule.getName(), rule.getIsPrefix()),
-                    implied(rule.getOperation()),
-                    (one, other) -> one | other);
-            Set<Integer> lengths = prefixLengths.computeIfAbsent(principal, _ -> new HashSet<>());
-            if (rule.getIsPrefix()) {
-                lengths.add(rule.getName().length());
+        rules.stream().flatMap(entry -> Rule.of(entry).stream()).forEach(this::add);
+    }
+
+    private void add(Rule rule) {
+        byPrincipal
+                .computeIfAbsent(
+                        rule.principal().name(),
+                        _ -> new OfPrincipal(new ArrayList<>(), new HashMap<>(), new HashSet<>()))
+                .add(rule);
+    }
+
+    /// The rules for `subject` and for everyone, whatever their origin is.
+    Stream<Rule> of(Subject subject) {
+        return Stream.of(subject.name(), PrincipalName.EVERYONE)
+                .filter(byPrincipal::containsKey)
+                .map(byPrincipal::get)
+                .flatMap(rules -> rules.all().stream());
+    }
+
+    /// Those of them whose pattern matches the resource `name`.
+    List<Rule> on(Subject subject, Resource resource, String name) {
+        List<Rule> found = new ArrayList<>();
+        for (String principal : List.of(subject.name(), PrincipalName.EVERYONE)) {
+            OfPrincipal rules = byPrincipal.get(principal);
+            if (rules != null) {
+                rules.collect(resource, name, found);
             }
         }
+        return found;
     }
 
-    private static int implied(Operation operation) {
-        return switch (operation) {
-            case OPERATION_ALL -> -1;
-            case OPERATION_READ, OPERATION_WRITE, OPERATION_DELETE, OPERATION_ALTER ->
-                    bit(operation) | bit(OPERATION_DESCRIBE);
-            case OPERATION_ALTER_CONFIGS -> bit(operation) | bit(OPERATION_DESCRIBE_CONFIGS);
-            default -> bit(operation);
-        };
+    /// Those that decide a request for all resources of a type: one denial on any of them counts.
+    List<Rule> onAll(Subject subject, Resource resource) {
+        return of(subject)
+                .filter(rule -> rule.entry().getResource() == resource)
+                .filter(rule -> rule.entry().getDenies() || Permission.isWildcard(rule.entry()))
+                .toList();
     }
 
-    private static int bit(Operation operation) {
-        return operation == Operation.UNRECOGNIZED ? 0 : 1 << operation.getNumber();
-    }
-
-    boolean hasRuleFor(Subject subject) {
-        return prefixLengths.containsKey(subject.name())
-                || prefixLengths.containsKey(PrincipalName.EVERYONE);
-    }
-
-    boolean allows(Subject subject, Resource resource, String name, Operation operation) {
-        int allowed =
-                allowed(subject.name(), resource, name)
-                        | allowed(PrincipalName.EVERYONE, resource, name);
-        return (allowed & bit(operation)) != 0
-                || (resource == RESOURCE_TOPIC
-                        && operation == OPERATION_CREATE
-                        && allows(subject, RESOURCE_CLUSTER, Permission.CLUSTER_NAME, operation));
-    }
-
-    private int allowed(String principal, Resource resource, String name) {
-        Set<Integer> lengths = prefixLengths.get(principal);
-        if (lengths == null) {
-            return 0;
-        }
-        int allowed = find(new Key(principal, resource, Permission.ANY_NAME, false));
-        if (name.equals(Permission.ANY_NAME)) { // the question is about all names
-            return allowed;
-        }
-        for (int length : lengths) {
-            if (length <= name.length()) {
-                allowed |= find(new Key(principal, resource, name.substring(0, length), true));
+    /// What `rules`, whose patterns match, say about `operation`.
+    static Decision decide(List<Rule> rules, Origin origin, Operation operation) {
+        Decision decision = Decision.NO_RULE;
+        for (Rule rule : rules) {
+            if (rule.covers(operation) && rule.appliesTo(origin)) {
+                if (rule.entry().getDenies()) {
+                    return Decision.by(rule.entry());
+                }
+                decision = decision.isAllowed() ? decision : Decision.by(rule.entry());
             }
         }
-        return allowed | find(new Key(principal, resource, name, false));
-    }
-
-    private int find(Key key) {
-        return operations.getOrDefault(key, 0);
+        return decision;
     }
 }

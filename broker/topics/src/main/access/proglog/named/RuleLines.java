@@ -1,7 +1,9 @@
 package proglog.named;
 
-import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.named.v1.RuleEntry;
@@ -17,66 +21,18 @@ import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleLine;
 import proglog.security.AclEntry;
 import proglog.security.Authorizer;
-import proglog.security.PrincipalName;
 
-/// Validates stored rules, and translates between them and the words of a policy file.
+/// Translates between stored rules and the words of a policy file.
+///
+/// A denial and a host are words of a line's action, as in `deny consume from 10.0.0.7`. So an
+/// earlier node rejects such a line, and an earlier command prints it; both would take a line with
+/// further fields for a plain permission.
 final class RuleLines {
 
-    private static final String USER = "User:";
     private static final String STAR = Permission.ANY_NAME;
-    private static final int MAX_NAME = 255;
+    private static final Pattern ACTION = Pattern.compile("(?s)(deny )?(.*?)(?: from (.+))?");
 
     private RuleLines() {}
-
-    /// Throws an `IllegalArgumentException` unless the cluster can honour `rule` exactly.
-    static void check(RuleEntry rule) {
-        if (!rule.getPrincipal().startsWith(USER)) {
-            throw new IllegalArgumentException(
-                    "the principal '%s' is not supported: write User:<name>"
-                            .formatted(rule.getPrincipal()));
-        }
-        var _ = PrincipalName.of(rule.getPrincipal());
-        for (String name : List.of(rule.getPrincipal(), rule.getName())) {
-            if (name.isEmpty() || name.length() > MAX_NAME) {
-                throw new IllegalArgumentException(
-                        "a principal and a resource's name have 1 to %s characters"
-                                .formatted(MAX_NAME));
-            }
-        }
-        if (!Permission.exists(rule.getResource(), rule.getOperation())) {
-            throw new IllegalArgumentException(
-                    "the operation %s is not supported on a %s"
-                            .formatted(word(rule.getOperation()), word(rule.getResource())));
-        }
-        if (!Permission.on(rule.getResource()).getFirst().hasNames()
-                && (rule.getIsPrefix() || !rule.getName().equals(Permission.CLUSTER_NAME))) {
-            throw new IllegalArgumentException(
-                    "the cluster has only the literal name " + Permission.CLUSTER_NAME);
-        }
-    }
-
-    /// Why the valid `rule` does not do what it appears to.
-    static Optional<String> warning(RuleEntry rule) {
-        String principal = PrincipalName.of(rule.getPrincipal());
-        String name = rule.getName();
-        if (principal.contains(STAR) && !principal.equals(PrincipalName.EVERYONE)) {
-            return Optional.of(
-                    "the principal %s matches only a certificate with a * in its name; User:* is every client"
-                            .formatted(principal));
-        }
-        if (name.equals(STAR) && !rule.getIsPrefix()) {
-            return Optional.empty();
-        }
-        if (rule.getResource() == RESOURCE_TOPIC && !name.matches("[-\\w.]{1,249}")) {
-            return Optional.of(
-                    "the rule for the topic '%s' can never match: a topic's name has letters, digits, dots, hyphens and underscores"
-                            .formatted(name));
-        }
-        return name.contains(STAR)
-                ? Optional.of(
-                        "the * in '%s' matches only a *: use a prefixed pattern".formatted(name))
-                : Optional.empty();
-    }
 
     /// The valid rules that `line` stands for.
     static List<RuleEntry> parse(RuleLine line) {
@@ -88,34 +44,48 @@ final class RuleLines {
                     "'%s' is no object of a stored rule: write logs/<topic>, groups/<group> or transactions/<id>, each also with a final *, or * for the cluster"
                             .formatted(object));
         }
-        if (line.getPrincipal().equals(STAR)
-                || line.getPrincipal().matches("(?i)(?!(?-i:User:))(user|group):.*")) {
-            throw new IllegalArgumentException(
-                    "'%s' is no principal: write a name, User:<name>, or User:* for every client"
-                            .formatted(line.getPrincipal()));
-        }
-        String principal = principal(PrincipalName.of(line.getPrincipal()));
-        List<RuleEntry> rules = rules(principal, object, line.getAction(), possible);
-        rules.forEach(RuleLines::check);
+        Matcher words = ACTION.matcher(line.getAction());
+        var _ = words.matches();
+        RuleEntry template =
+                RuleEntry.newBuilder()
+                        .setPrincipal(Principal.typed(line.getPrincipal()).spelled())
+                        .setDenies(words.group(1) != null)
+                        .setHost(words.group(3) == null ? "" : host(words.group(3)))
+                        .build();
+        List<RuleEntry> rules = rules(template, object, words.group(2), possible);
+        rules.forEach(RuleChecks::requireValid);
         return rules;
     }
 
+    private static String host(String typed) {
+        return typed.equals(STAR) ? "" : address(typed).getHostAddress();
+    }
+
+    /// The host that a person has typed.
+    static InetAddress address(String typed) {
+        return Rule.address(typed)
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "'%s' is no host of a rule: write one IP address, not a name or a range"
+                                        .formatted(typed)));
+    }
+
     private static List<RuleEntry> rules(
-            String principal, String object, String action, List<Permission> possible) {
+            RuleEntry template, String object, String action, List<Permission> possible) {
         for (Permission one : possible) {
             if (one.action().policyName().equals(action)) {
-                return rules(principal, object, one, one.operations());
+                return rules(template, object, one, one.operations());
             }
         }
         Permission first = possible.getFirst();
         List<Operation> known =
                 Stream.of(Operation.values())
                         .filter(one -> Permission.exists(first.resource(), one))
-                        .filter(_ -> !object.equals(Authorizer.ACCESS))
+                        .filter(one -> !object.equals(Authorizer.ACCESS) || one == OPERATION_ALL)
                         .toList();
         for (Operation one : known) {
             if (word(one).replace("-", "").equalsIgnoreCase(action.replaceAll("[-_]", ""))) {
-                return rules(principal, object, first, List.of(one));
+                return rules(template, object, first, List.of(one));
             }
         }
         throw new IllegalArgumentException(
@@ -132,39 +102,35 @@ final class RuleLines {
 
     /// Kafka has no pattern with a star inside, so such a name stays as the policy spells it.
     static List<RuleEntry> ofFile(AclEntry entry) {
+        RuleEntry template =
+                RuleEntry.newBuilder()
+                        .setPrincipal(
+                                new Principal(entry.subject().name(), Optional.empty()).spelled())
+                        .setDenies(!entry.isAllowed())
+                        .build();
         return Permission.of(entry.object(), entry.action())
-                .map(one ->
-                        rules(
-                                principal(entry.subject().name()),
-                                entry.object(),
-                                one,
-                                one.operations()))
+                .map(one -> rules(template, entry.object(), one, one.operations()))
                 .orElse(List.of());
     }
 
-    private static String principal(String name) {
-        return name.equals(PrincipalName.EVERYONE)
-                ? name
-                : USER + (name.equals(STAR) ? "CN=*" : name);
-    }
-
     private static List<RuleEntry> rules(
-            String principal, String object, Permission permission, List<Operation> operations) {
+            RuleEntry template, String object, Permission permission, List<Operation> operations) {
         String name = permission.name(object);
         boolean isPrefix = name.length() > 1 && name.indexOf(STAR) == name.length() - 1;
         RuleEntry.Builder rule =
-                RuleEntry.newBuilder()
-                        .setPrincipal(principal)
+                template.toBuilder()
                         .setResource(permission.resource())
                         .setName(isPrefix ? name.substring(0, name.length() - 1) : name)
                         .setIsPrefix(isPrefix);
         return operations.stream().map(one -> rule.setOperation(one).build()).toList();
     }
 
-    /// `rule` with the plainest spelling of its principal.
+    /// `rule` with the plainest spelling of its principal and its host.
     static RuleEntry plain(RuleEntry rule) {
-        return rule.toBuilder()
-                .setPrincipal(principal(PrincipalName.of(rule.getPrincipal())))
+        RuleEntry.Builder plain = rule.toBuilder();
+        Principal.of(rule.getPrincipal()).map(Principal::spelled).ifPresent(plain::setPrincipal);
+        Rule.address(rule.getHost()).map(InetAddress::getHostAddress).ifPresent(plain::setHost);
+        return plain.setIsPrefix(rule.getIsPrefix() && Permission.hasNames(rule.getResource()))
                 .build();
     }
 
@@ -178,32 +144,55 @@ final class RuleLines {
         }
         List<RuleLine> lines = new ArrayList<>();
         grouped.forEach((rule, operations) -> {
-            List<Permission> possible = Permission.on(rule.getResource());
-            for (Permission one : possible) {
+            for (Permission one : Permission.on(rule.getResource())) {
                 if (operations.containsAll(one.operations())) {
                     one.operations().forEach(operations::remove);
-                    lines.add(line(rule, one, one.action().policyName()));
+                    lines.add(line(rule, one.object(name(rule)), one.action().policyName()));
                 }
             }
-            operations.forEach(rest -> lines.add(line(rule, possible.getFirst(), word(rest))));
+            operations.forEach(rest -> lines.add(line(rule, object(rule, rest), word(rest))));
         });
         return lines;
     }
 
+    // All on the cluster is shown with the object that says what it is good for.
+    private static String object(RuleEntry rule, Operation operation) {
+        if (rule.getResource() == RESOURCE_CLUSTER && operation == OPERATION_ALL) {
+            return Authorizer.ACCESS;
+        }
+        return Permission.on(rule.getResource()).stream()
+                .findFirst()
+                .map(one -> one.object(name(rule)))
+                .orElseGet(() -> word(rule.getResource()) + "s/" + name(rule));
+    }
+
     // A literal name that ends in a star must not look like a prefix.
-    private static RuleLine line(RuleEntry rule, Permission permission, String action) {
-        String name = rule.getName();
-        boolean isWildcard = name.equals(STAR) && !rule.getIsPrefix();
-        String shown =
-                isWildcard ? name : name.replace(STAR, "\\*") + (rule.getIsPrefix() ? STAR : "");
+    private static String name(RuleEntry rule) {
+        return Permission.isWildcard(rule)
+                ? STAR
+                : rule.getName().replace(STAR, "\\*") + (rule.getIsPrefix() ? STAR : "");
+    }
+
+    private static RuleLine line(RuleEntry rule, String object, String action) {
         return RuleLine.newBuilder()
-                .setPrincipal(PrincipalName.of(rule.getPrincipal()))
-                .setObject(permission.object(shown))
-                .setAction(action)
+                .setPrincipal(
+                        Principal.of(rule.getPrincipal())
+                                .map(Principal::shown)
+                                .orElse(rule.getPrincipal()))
+                .setObject(object)
+                .setAction(
+                        (rule.getDenies() ? "deny " : "")
+                                + action
+                                + (rule.getHost().isEmpty() ? "" : " from " + rule.getHost()))
                 .build();
     }
 
-    private static String word(Enum<?> value) {
+    /// `line` in a sentence.
+    static String text(RuleLine line) {
+        return String.join(" ", line.getPrincipal(), line.getObject(), line.getAction());
+    }
+
+    static String word(Enum<?> value) {
         return value.name().replaceFirst("^[A-Z]+_", "").toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

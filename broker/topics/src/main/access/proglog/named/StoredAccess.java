@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
@@ -28,8 +29,9 @@ import proglog.security.Subject;
 
 /// The users and ACL rules that the cluster stores, as this node knows them. Thread-safe.
 ///
-/// The methods that change them check no permission, and fail as those of [Topics] do. They return
-/// when the running nodes use the change, or some seconds later.
+/// The methods that change them check only the permission of [ClusterAcl#whilePermitted], and fail
+/// as those of [Topics] do. They return when all nodes use the change, or some seconds later, and
+/// then name the other nodes.
 public final class StoredAccess {
 
     /// The catalogue travels in one gRPC message, with room for its partitions.
@@ -62,14 +64,12 @@ public final class StoredAccess {
     // A node that repairs its files replays the catalogue, and must not go back with it.
     AccessVersion version() {
         AccessVersion used = Objects.requireNonNull(newest.get());
-        if (!used.isLoaded() && !isLoaded.getAsBoolean()) {
-            return used;
-        }
+        boolean isCurrent = used.isLoaded() || isLoaded.getAsBoolean();
         Registry known = catalogue.state().getRegistry();
-        if (used.isLoaded() && known.getRevision() <= used.registry().getRevision()) {
+        if (used.isLoaded() == isCurrent && known.getRevision() <= used.registry().getRevision()) {
             return used;
         }
-        AccessVersion next = AccessVersion.of(known);
+        AccessVersion next = isCurrent ? AccessVersion.of(known) : AccessVersion.early(known);
         return newest.compareAndSet(used, next) ? next : version();
     }
 
@@ -126,14 +126,21 @@ public final class StoredAccess {
         }
     }
 
-    /// Throws an `IllegalArgumentException` unless the cluster can honour `rule` exactly.
+    /// Throws an `IllegalArgumentException` unless the cluster can store `rule`.
     public static void requireValid(RuleEntry rule) {
-        RuleLines.check(rule);
+        RuleChecks.requireValid(rule);
     }
 
-    /// Stores those of `rules` that are not stored yet.
+    /// Stores those of `rules` that are not stored yet, all or none.
     public AccessChanged add(List<RuleEntry> rules, Subject caller) {
-        rules.forEach(RuleLines::check);
+        rules.forEach(RuleChecks::requireValid);
+        if (rules.stream().anyMatch(RuleChecks::needsDenialsFormat)) {
+            editor.get()
+                    .use(
+                            ClusterFormat.DENIALS,
+                            "a denial, a host, a distinguished name, or a new kind of permission",
+                            Deadline.never());
+        }
         AccessChanged changed =
                 edit(all -> {
                     Set<RuleEntry> union = new LinkedHashSet<>(all.getRulesList());
@@ -141,12 +148,8 @@ public final class StoredAccess {
                     return all.toBuilder().clearRules().addAllRules(union).build();
                 });
         audit(changed, caller, "added", rules);
-        List<String> warnings =
-                rules.stream()
-                        .flatMap(rule -> RuleLines.warning(rule).stream())
-                        .distinct()
-                        .toList();
-        warnings.forEach(warning -> logger.warn("{}", LogText.of(warning)));
+        List<String> warnings = rules.stream().flatMap(RuleChecks::warnings).distinct().toList();
+        warnings.forEach(warning -> logger.warn("{}", warning));
         return changed.toBuilder().addAllWarnings(warnings).build();
     }
 
@@ -185,7 +188,24 @@ public final class StoredAccess {
 
     /// The registry with every change that was committed before this call.
     public Registry current() {
-        return editor.get().current(Deadline.never());
+        Registry all = editor.get().current(Deadline.never());
+        Mandate.check();
+        return all;
+    }
+
+    /// The nodes that have not confirmed that they use `registry`. Waits some seconds at most.
+    List<String> lagging(Registry registry) {
+        return editor.get().awaitSpread(registry);
+    }
+
+    /// Sentences about the nodes whose `files`, as [CommonConfig] names them, differ.
+    List<String> differences(String... files) {
+        NodeStatuses reports = editor.get().reports();
+        Differences all = reports.differences();
+        return reports.nodes().stream()
+                .flatMap(node -> Stream.of(files).map(all.of(node.name())::get))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /// Lets the idempotent `change` edit the user `name`: the stored one, or else that of the file,
@@ -231,8 +251,14 @@ public final class StoredAccess {
                                     return after;
                                 },
                                 Deadline.never());
-        return result.addAllLaggingNodes(editor.get().awaitSpread(edited, Deadline.never()))
-                .build();
+        List<String> lagging = lagging(edited);
+        if (!lagging.isEmpty() && result.getHasChanged()) {
+            logger.warn(
+                    "these nodes have not confirmed a change of users or rules, and may still use"
+                            + " the old ones: {}",
+                    String.join(", ", lagging));
+        }
+        return result.addAllLaggingNodes(lagging).build();
     }
 
     static void requireRoom(Registry before, Registry after) {

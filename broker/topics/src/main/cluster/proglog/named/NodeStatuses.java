@@ -255,6 +255,13 @@ final class NodeStatuses {
         return Optional.ofNullable(latest.get(node)).map(Heard::report);
     }
 
+    /// What each node that this node has ever heard said last about itself.
+    Map<String, NodeReport> lastHeard() {
+        Map<String, NodeReport> last = new TreeMap<>();
+        views.forEach((name, view) -> view.last().ifPresent(report -> last.put(name, report)));
+        return last;
+    }
+
     /// The replicas of `partition`, by the last reports.
     ReplicaSet replicas(LogState partition) {
         return new ReplicaSet(partition, this::of);

@@ -1,6 +1,5 @@
 package proglog.named;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +12,6 @@ import proglog.named.v1.RegistryChange;
 /// Reads and changes the registry from any node. It is the gate of [ClusterFormat#REGISTRY], and of
 /// all later formats. Thread-safe.
 record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
-
-    private static final Duration SPREAD = Duration.ofSeconds(3);
-    private static final Duration POLL_PERIOD = Duration.ofMillis(50);
 
     /// The registry, as far as this node knows.
     Registry known() {
@@ -111,25 +107,9 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
                 });
     }
 
-    /// Waits some seconds at most until each node that is up knows `registry`. Returns the names of
-    /// those that do not.
-    List<String> awaitSpread(Registry registry, Deadline deadline) {
-        Deadline end = deadline.atMost(SPREAD);
-        while (true) {
-            List<String> behind =
-                    reports.askAll().entrySet().stream()
-                            .filter(node ->
-                                    node.getValue()
-                                            .report()
-                                            .map(said ->
-                                                    said.getRegistryRevision()
-                                                            < registry.getRevision())
-                                            .orElse(false))
-                            .map(Map.Entry::getKey)
-                            .toList();
-            if (behind.isEmpty() || !end.pause(POLL_PERIOD)) {
-                return behind;
-            }
-        }
+    /// Waits some seconds at most until each node knows `registry`. Returns the names of those that
+    /// have not said so.
+    List<String> awaitSpread(Registry registry) {
+        return new RegistrySpread(editor.catalogue(), reports).await(registry.getRevision());
     }
 }

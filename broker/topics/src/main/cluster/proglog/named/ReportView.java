@@ -19,6 +19,11 @@ final class ReportView {
     private NodeReport whole = NodeReport.getDefaultInstance(); // guarded by this, as the next
     private NodeReport rest = whole; // the same without the replicas
 
+    /// The last report without its replicas; empty before the first.
+    synchronized Optional<NodeReport> last() {
+        return Optional.of(rest).filter(report -> !report.equals(NodeReport.getDefaultInstance()));
+    }
+
     /// Asks for what has changed.
     synchronized ReportRequest request(boolean isDetailed) {
         return ReportRequest.newBuilder()

@@ -42,6 +42,7 @@ import proglog.named.v1.LogState;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
+import proglog.security.Subject;
 
 /// The partitions of a node. The node joins its cluster with an engine of [#around], and then calls
 /// [#start]. Thread-safe, except [#start] and [#close].
@@ -169,15 +170,18 @@ public final class NamedLogs implements AutoCloseable {
                 PartitionMetrics.show(telemetry.meter(), started, topics(), defaultLog),
                 BatchCallback::close);
         parts.add(agenda.show(telemetry.meter()), ObservableLongGauge::close);
+        ClusterAcl acl = ClusterAcl.of(rules);
         return new LogsService(
                 started,
-                call ->
-                        new Administration(
-                                started,
-                                rules,
-                                ClusterAcl.of(rules)::seesTransaction,
-                                positions,
-                                call));
+                acl,
+                acl.file()::managesAllGroups,
+                call -> new Administration(started, acl, seesId(acl), positions, call));
+    }
+
+    private static Predicate<String> seesId(ClusterAcl acl) {
+        ClusterAcl inCall = acl.inCall();
+        Subject caller = CallerPermissions.inCall(acl).caller();
+        return id -> inCall.seesTransaction(caller, id);
     }
 
     private void startTransactions(Routes started, PeerNetwork nodes) {

@@ -1,19 +1,26 @@
 package proglog.named;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.LogRecord;
+import proglog.OffsetRange;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.StateMachine;
 import proglog.consensus.jraft.JRaftGroups;
+import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.Relocation;
 import proglog.grpc.RejectedException;
 import proglog.loadbalance.Message;
 import proglog.named.v1.Change;
+import proglog.named.v1.Registry;
 import proglog.named.v1.Reseed;
 import proglog.storage.NestedRecord;
 
@@ -48,6 +55,37 @@ public record StoppedLogs(ConsensusConfig node) {
         return Files.isDirectory(ReplicaFiles.root(node.directory()))
                 ? List.of(command(Reseed.newBuilder()))
                 : List.of();
+    }
+
+    /// Lines that list the users and rules in the node's files; none if it has neither.
+    public List<String> access() throws IOException {
+        Catalogue catalogue = new Catalogue(() -> {});
+        new NodeFiles(node.directory())
+                .replay(
+                        node,
+                        new DefaultLogState(catalogue, new DiskAdmission())
+                                .beside(new NoRecords()));
+        Registry all = catalogue.state().getRegistry();
+        return Stream.concat(
+                        all.getUsersMap().keySet().stream().sorted().map("user "::concat),
+                        RuleLines.show(all.getRulesList()).stream()
+                                .map(line -> "rule " + RuleLines.text(line))
+                                .sorted())
+                .toList();
+    }
+
+    private record NoRecords() implements StateMachine<OffsetRange> {
+
+        @Override
+        public OffsetRange apply(long index, Bytes command) {
+            return new OffsetRange(0, 0);
+        }
+
+        @Override
+        public void snapshot(OutputStream target) {}
+
+        @Override
+        public void restore(InputStream source) {}
     }
 
     private Bytes command(Reseed.Builder seed) {

@@ -20,7 +20,6 @@ import proglog.named.v1.Registry;
 final class Registration {
 
     private static final Logger logger = LoggerFactory.getLogger(Registration.class);
-    private static final Duration GONE = Duration.ofDays(1);
     private static final Duration RESTART = Duration.ofMinutes(5);
     private static final Duration FIRST_IDS = Duration.ofSeconds(2);
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
@@ -32,7 +31,7 @@ final class Registration {
     private volatile boolean hasId; // only ever becomes true
 
     Registration(ReplicaContext node) {
-        this(node, GONE);
+        this(node, RegistrySpread.GONE);
     }
 
     /// @param gone how long a node without a vote and without replicas keeps its entry

@@ -1,12 +1,14 @@
 package proglog.named;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
 import proglog.grpc.LogService;
@@ -34,34 +36,30 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.PositionChange;
 import proglog.security.Authorizer;
-import proglog.security.Subject;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
 
 /// Serves one call of `logs.v1.Logs` that reads or changes the catalogue.
 final class Administration extends LogsGrpc.LogsImplBase {
 
-    // Only `proglog dev` admits a call without a certificate.
-    static final Subject PLAINTEXT = new Subject("(plaintext)");
-
     private final Routes routes;
     private final ReplicaContext node;
     private final TopicChanges changes;
-    private final Authorizer rules;
-    private final BiPredicate<Subject, String> seesId; // of a transaction
+    private final CallerPermissions permissions;
+    private final Predicate<String> seesId; // of a transaction
     private final DefaultLogService defaultLog;
     private final Calls call;
 
     Administration(
             Routes routes,
             Authorizer rules,
-            BiPredicate<Subject, String> seesId,
+            Predicate<String> seesId,
             DefaultLogService defaultLog,
             Calls call) {
         this.routes = routes;
         this.node = routes.node();
         this.changes = new TopicChanges(routes);
-        this.rules = rules;
+        this.permissions = CallerPermissions.inCall(rules);
         this.seesId = seesId;
         this.defaultLog = defaultLog;
         this.call = call;
@@ -69,9 +67,17 @@ final class Administration extends LogsGrpc.LogsImplBase {
 
     @Override
     public void createLog(CreateLogRequest request, StreamObserver<LogInfo> responses) {
-        Calls.respond(
+        manage(
+                LogsGrpc.getCreateLogMethod(),
                 responses,
                 () -> create(request, LogService.deadline().atMost(CatalogueEditor.PATIENCE)));
+    }
+
+    private <A> void manage(
+            MethodDescriptor<?, A> method, StreamObserver<A> responses, Supplier<A> change) {
+        Calls.respond(
+                responses,
+                () -> permissions.managing(LogsService.object(call.name()), method, change));
     }
 
     private LogInfo create(CreateLogRequest request, Deadline deadline) {
@@ -119,7 +125,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
 
     @Override
     public void configureLog(ConfigureLogRequest request, StreamObserver<LogInfo> responses) {
-        Calls.respond(responses, () -> described(configure(request)));
+        manage(LogsGrpc.getConfigureLogMethod(), responses, () -> described(configure(request)));
     }
 
     private LogState configure(ConfigureLogRequest request) {
@@ -142,7 +148,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
 
     @Override
     public void moveLog(MoveLogRequest request, StreamObserver<LogInfo> responses) {
-        Calls.respond(
+        manage(
+                LogsGrpc.getMoveLogMethod(),
                 responses,
                 () -> {
                     // The target may have joined a moment ago.
@@ -156,7 +163,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
 
     @Override
     public void recoverLog(RecoverLogRequest request, StreamObserver<LogInfo> responses) {
-        Calls.respond(
+        manage(
+                LogsGrpc.getRecoverLogMethod(),
                 responses,
                 () -> {
                     var _ = node.reports().askAll();
@@ -207,7 +215,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
     @Override
     public void deleteLog(DeleteLogRequest request, StreamObserver<DeleteLogResponse> responses) {
         GroupsGuard.checkDelete(call.name(), request);
-        Calls.respond(
+        manage(
+                LogsGrpc.getDeleteLogMethod(),
                 responses,
                 () -> {
                     changes.delete(called(), LogService.deadline());
@@ -240,8 +249,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private Descriptions descriptions() {
-        Subject caller = Subject.current().orElse(PLAINTEXT);
-        return Descriptions.ask(node.reports()).shownTo(id -> seesId.test(caller, id));
+        return Descriptions.ask(node.reports()).shownTo(seesId);
     }
 
     @Override
@@ -257,14 +265,12 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     }
                     Routes.Known known = known(request.getAcceptsStale());
                     Map<String, LogState> all = known.partitions();
-                    Subject caller = Subject.current().orElse(PLAINTEXT);
                     List<LogInfo> shown =
                             node.listing().of(all, descriptions()).stream()
                                     .filter(partition ->
                                             CallerPermissions.SEEING.stream()
                                                     .anyMatch(action ->
-                                                            rules.permits(
-                                                                    caller,
+                                                            permissions.permits(
                                                                     PartitionNames.object(
                                                                             partition.getName()),
                                                                     action)))
@@ -289,13 +295,9 @@ final class Administration extends LogsGrpc.LogsImplBase {
             ListGroupsRequest request, StreamObserver<ListGroupsResponse> responses) {
         Calls.respond(
                 responses,
-                () -> {
-                    Subject caller = Subject.current().orElse(PLAINTEXT);
-                    return new GroupListing(
-                                    routes,
-                                    (object, action) -> rules.permits(caller, object, action))
-                            .page(request, LogService.deadline());
-                });
+                () ->
+                        new GroupListing(routes, permissions::permits)
+                                .page(request, LogService.deadline()));
     }
 
     @Override
@@ -311,7 +313,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private GroupChanges groups() {
-        return new GroupChanges(routes, rules, Subject.current().orElse(PLAINTEXT));
+        return new GroupChanges(routes, permissions);
     }
 
     // Applies to the default log.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
@@ -28,7 +29,6 @@ import proglog.named.v1.RebalanceResponse.Move;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.LogText;
-import proglog.security.Subject;
 
 /// The service `named.v1.Balancer`, which takes the steps that [Rebalance] and [Cancellation]
 /// decide. Thread-safe.
@@ -49,7 +49,19 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
 
     @Override
     public void rebalance(RebalanceRequest request, StreamObserver<RebalanceResponse> responses) {
-        Calls.respond(responses, () -> rebalance(request, LogService.deadline()));
+        manage(
+                BalancerGrpc.getRebalanceMethod(),
+                responses,
+                () -> rebalance(request, LogService.deadline()));
+    }
+
+    private <A> void manage(
+            MethodDescriptor<?, A> method, StreamObserver<A> responses, Supplier<A> change) {
+        Calls.respond(
+                responses,
+                () ->
+                        CallerPermissions.inCall(rules)
+                                .managing(Authorizer.LOGS + "*", method, change));
     }
 
     private RebalanceResponse rebalance(RebalanceRequest request, Deadline deadline) {
@@ -84,7 +96,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
 
     @Override
     public void cancel(CancelRequest request, StreamObserver<CancelResponse> responses) {
-        Calls.respond(responses, () -> cancel(LogService.deadline()));
+        manage(BalancerGrpc.getCancelMethod(), responses, () -> cancel(LogService.deadline()));
     }
 
     // The count comes first, so that a running rebalance does not begin the undone moves again.
@@ -128,8 +140,8 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
 
     private CatalogueState permitted(MethodDescriptor<?, ?> method, Deadline deadline) {
         CatalogueState all = node.editor().current(deadline);
-        Subject caller = Subject.current().orElse(Administration.PLAINTEXT);
-        requirePermission(all, new CallerPermissions(rules, caller), method);
+        Mandate.check();
+        requirePermission(all, CallerPermissions.inCall(rules), method);
         return all;
     }
 

@@ -1,7 +1,9 @@
 package proglog.named;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.security.Action;
@@ -16,6 +18,24 @@ record CallerPermissions(Authorizer rules, Subject caller) {
     static final List<Action> SEEING = List.of(Action.CONSUME, Action.PRODUCE, Action.MANAGE);
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
+
+    // Only `proglog dev` admits a call without a certificate.
+    private static final Subject PLAINTEXT = new Subject("(plaintext)");
+
+    /// Of the client of the current call.
+    static CallerPermissions inCall(Authorizer rules) {
+        return new CallerPermissions(rules.inCall(), Subject.current().orElse(PLAINTEXT));
+    }
+
+    boolean permits(String object, Action action) {
+        return rules.permits(caller, object, action);
+    }
+
+    /// Runs `change` with the [Mandate] of a caller that may manage `object`.
+    <T> T managing(String object, MethodDescriptor<?, ?> method, Supplier<T> change) {
+        return Mandate.under(
+                () -> require(object, Action.MANAGE, method.getFullMethodName()), change);
+    }
 
     /// Audits and fails the call unless the caller may perform `action` on `object`.
     ///

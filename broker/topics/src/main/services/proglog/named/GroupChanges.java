@@ -16,14 +16,14 @@ import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.Proposed;
 import proglog.security.Action;
-import proglog.security.Authorizer;
-import proglog.security.Subject;
 
-/// Checks that `caller` may change a consumer group, and sends the change to the group coordinator.
-/// The permissions are those of Kafka's port.
-record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
+/// Checks that the caller may change a consumer group, and sends the change to the group
+/// coordinator. The permissions are those of Kafka's port. They are checked after the node has
+/// caught up with the catalogue, because the coordinator does not check them.
+record GroupChanges(Routes routes, CallerPermissions permissions) {
 
     ResetGroupResponse reset(ResetGroupRequest request, Supplier<LogState> partition) {
+        var _ = routes.current(LogService.deadline());
         require(GroupListing.object(request.getGroup()), Action.CONSUME, "ResetGroup");
         if (request.getOffset() < 0) {
             throw new IllegalArgumentException("an offset must be below 2^63");
@@ -45,8 +45,8 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
     }
 
     DeleteGroupResponse delete(DeleteGroupRequest request) {
-        require(GroupListing.object(request.getGroup()), Action.MANAGE, "DeleteGroup");
         Map<String, LogState> partitions = routes.current(LogService.deadline()).partitions();
+        require(GroupListing.object(request.getGroup()), Action.MANAGE, "DeleteGroup");
         GroupDeletion.Builder deletion = GroupDeletion.newBuilder().setGroup(request.getGroup());
         for (String name : request.getLogsList()) {
             PartitionNames.require(name);
@@ -68,7 +68,7 @@ record GroupChanges(Routes routes, Authorizer rules, Subject caller) {
     }
 
     private void require(String object, Action action, String method) {
-        new CallerPermissions(rules, caller).require(object, action, "logs.v1.Logs/" + method);
+        permissions.require(object, action, "logs.v1.Logs/" + method);
     }
 
     private void send(LogState groups, Function<NodesGrpc.NodesBlockingStub, Proposed> call) {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.grpc.CallThread;
 import proglog.grpc.LogService;
@@ -23,13 +24,20 @@ import proglog.named.v1.BalancerGrpc;
 import proglog.named.v1.LogState;
 import proglog.security.Action;
 import proglog.security.Authorizer;
+import proglog.security.Subject;
 import proglog.v1.LogGrpc;
 
 /// The service `logs.v1.Logs`. A call about records or positions goes to a replica of its
 /// partition, on this node or on another; the others go to the [Administration]. Thread-safe.
 ///
+/// @param ownsGroups whether a subject may discard what the partition of all groups stores without
+///   being an administrator. No stored rule on groups allows that, for it has all transactions, too
 /// @param administration of the partition that a call names
-record LogsService(Routes routes, Function<Calls, Administration> administration)
+record LogsService(
+        Routes routes,
+        Authorizer rules,
+        Predicate<Subject> ownsGroups,
+        Function<Calls, Administration> administration)
         implements BindableService {
 
     private static final List<Action> PRODUCE = List.of(Action.PRODUCE);
@@ -69,6 +77,8 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
     // A follower rejects the last three, and would forward the batches of a stream one at a time.
     private static final Set<String> FOR_THE_LEADER =
             Set.of("ProduceStream", "SavePosition", "DeletePosition", "TrimLog");
+
+    private static final Set<String> DISCARDING = Set.of("DeleteLog", "RecoverLog", "TrimLog");
 
     private static final Set<String> READS = Set.of("Consume", "ConsumeStream", "GetOffsets");
 
@@ -110,6 +120,11 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
         }
         String name =
                 method.startsWith(LogsGrpc.SERVICE_NAME + "/") ? Calls.of(headers).name() : "";
+        return object(name);
+    }
+
+    /// The object of the partition `name`, or of the default log for an empty name.
+    static String object(String name) {
         return name.isEmpty() ? Authorizer.EVERYTHING : PartitionNames.object(name);
     }
 
@@ -137,6 +152,18 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
                 });
     }
 
+    // A replica checks no permission, so this node checks by the newest rules that it can get.
+    private void requireToDiscard(Calls call, String method, boolean isForReplica) {
+        CallerPermissions permissions = CallerPermissions.inCall(rules);
+        if (isForReplica) {
+            var _ = routes.latest(LogService.deadline());
+            permissions.require(object(call.name()), Action.MANAGE, method);
+        }
+        if (call.name().equals(PartitionNames.GROUPS) && !ownsGroups.test(permissions.caller())) {
+            permissions.require(Authorizer.ACCESS, Action.MANAGE, method);
+        }
+    }
+
     // The messages of a replica's method are those of the method of the same name here.
     @SuppressWarnings("unchecked")
     private <Q, A> ServerCallHandler<Q, A> handler(MethodDescriptor<Q, A> method, Calls call) {
@@ -144,6 +171,9 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
         Optional<String> service = Objects.requireNonNull(METHODS.get(name)).service();
         if (Objects.requireNonNull(METHODS.get(name)).actions().equals(PRODUCE)) {
             GroupsGuard.checkAppend(call.name());
+        }
+        if (DISCARDING.contains(name)) {
+            requireToDiscard(call, method.getFullMethodName(), service.isPresent());
         }
         if (service.isEmpty() || (call.name().isEmpty() && name.equals("DeletePosition"))) {
             var found =

@@ -2,7 +2,9 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.List;
@@ -16,6 +18,7 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
+import proglog.named.v1.RuleEntry.Resource;
 import proglog.named.v1.RuleLine;
 import proglog.security.Action;
 import proglog.security.Authorizer;
@@ -26,37 +29,18 @@ final class ClusterAclTest {
 
     private static final Subject APP = new Subject("app");
 
-    /// Allows nothing, and denies everything on one topic.
-    private static final class DeniesSecrets implements Authorizer {
-        @Override
-        public boolean permits(Subject subject, String object, Action action) {
-            return false;
-        }
+    private static final Subject ROOT = new Subject("root");
 
-        @Override
-        public boolean denies(Subject subject, String object, Action action) {
-            return object.equals("logs/secrets");
-        }
-
-        @Override
-        public long generation() {
-            return 1;
-        }
-    }
-
-    private static List<RuleEntry> rules(String line) {
-        List<String> words = List.of(line.split(" "));
-        return RuleLines.parse(
-                RuleLine.newBuilder()
-                        .setPrincipal(words.get(0))
-                        .setObject(words.get(1))
-                        .setAction(words.get(2))
-                        .build());
+    private static List<RuleEntry> rules(String... lines) {
+        return TestRules.parse(lines);
     }
 
     private static ClusterAcl acl(List<RuleEntry> rules) {
-        AccessVersion version = AccessVersion.of(Registry.newBuilder().addAllRules(rules).build());
-        return new ClusterAcl(new DeniesSecrets(), () -> version);
+        return TestRules.acl(rules);
+    }
+
+    private static ClusterAcl from(ClusterAcl acl, String host, String... certificate) {
+        return acl.from(new Origin(Rule.address(host), Stream.of(certificate).findAny(), true));
     }
 
     @ParameterizedTest
@@ -64,7 +48,7 @@ final class ClusterAclTest {
         "app logs/ab write, WRITE DESCRIBE",
         "User:CN=app logs/a* consume, READ DESCRIBE",
         "User:* logs/* create, CREATE",
-        "app * create, CREATE",
+        "app * create, ''",
         "app logs/ab describe, DESCRIBE",
         "app logs/ab AlterConfigs, ALTER_CONFIGS DESCRIBE_CONFIGS",
         "app logs/a all, ''",
@@ -102,6 +86,138 @@ final class ClusterAclTest {
     }
 
     @Test
+    void aStoredDenialWinsOverEveryRuleAndImpliesNothing() {
+        ClusterAcl acl = acl(rules("User:* logs/* all", "User:* logs/pay* deny read"));
+
+        for (Subject subject : List.of(APP, ROOT)) {
+            assertThat(acl.permits(subject, "logs/payroll", Action.CONSUME)).isFalse();
+            assertThat(acl.allows(subject, RESOURCE_TOPIC, "pay", OPERATION_READ)).isFalse();
+            assertThat(acl.allows(subject, RESOURCE_TOPIC, "pay", OPERATION_DESCRIBE)).isTrue();
+            assertThat(acl.permits(subject, "logs/payroll", Action.PRODUCE)).isTrue();
+            assertThat(acl.permits(subject, "logs/pa", Action.CONSUME)).isTrue();
+        }
+    }
+
+    @Test
+    void aDenialOfOneOperationDeniesItsAction() {
+        ClusterAcl acl = acl(rules("root logs/a deny delete"));
+
+        assertThat(acl.permits(ROOT, "logs/a", Action.MANAGE)).isFalse();
+        assertThat(acl.allows(ROOT, RESOURCE_TOPIC, "a", OPERATION_CREATE)).isTrue();
+    }
+
+    @Test
+    void aDenialOnOneNameDeniesARequestForAllNames() {
+        ClusterAcl acl = acl(rules("app groups/* read", "app groups/secret deny read"));
+
+        assertThat(acl.permits(APP, "groups/*", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(APP, "groups/other", Action.CONSUME)).isTrue();
+    }
+
+    @Test
+    void noStoredDenialLocksOutTheAdministratorOfThePolicyFile() {
+        ClusterAcl acl = acl(rules("app * alter", "User:* logs/cluster:access deny all"));
+
+        assertThat(acl.permits(APP, Authorizer.ACCESS, Action.MANAGE)).isFalse();
+        assertThat(acl.permits(ROOT, Authorizer.ACCESS, Action.MANAGE)).isTrue();
+    }
+
+    @Test
+    void aRuleForAHostAppliesOnlyThere() {
+        ClusterAcl acl =
+                acl(
+                        rules(
+                                "app logs/a read from ::1",
+                                "app logs/b read",
+                                "app logs/b deny read from 10.0.0.7"));
+
+        assertThat(from(acl, "0:0:0:0:0:0:0:1").permits(APP, "logs/a", Action.CONSUME)).isTrue();
+        assertThat(from(acl, "10.0.0.7").permits(APP, "logs/a", Action.CONSUME)).isFalse();
+        assertThat(from(acl, "10.0.0.7").permits(APP, "logs/b", Action.CONSUME)).isFalse();
+        assertThat(from(acl, "10.0.0.8").permits(APP, "logs/b", Action.CONSUME)).isTrue();
+    }
+
+    @Test
+    void withoutAnOriginOnlyTheDenialsOfHostsApply() {
+        ClusterAcl acl =
+                acl(
+                        rules(
+                                "app logs/a read from ::1",
+                                "app logs/b read",
+                                "app logs/b deny read from 10.0.0.7"));
+
+        assertThat(acl.permits(APP, "logs/a", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(APP, "logs/b", Action.CONSUME)).isFalse();
+    }
+
+    @Test
+    void aDistinguishedNameNeedsTheWholeCertificate() {
+        ClusterAcl acl = acl(rules("User:CN=app,OU=shop logs/a read"));
+
+        assertThat(from(acl, "::1", "CN=app,OU=shop").permits(APP, "logs/a", Action.CONSUME))
+                .isTrue();
+        assertThat(from(acl, "::1", "CN=app,OU=bank").permits(APP, "logs/a", Action.CONSUME))
+                .isFalse();
+        assertThat(from(acl, "::1").permits(APP, "logs/a", Action.CONSUME)).isFalse();
+    }
+
+    @Test
+    void aRuleThatGrantsNothingOpensNothing() {
+        RuleEntry read = rules("app logs/* read").getFirst();
+        ClusterAcl acl =
+                from(
+                        acl(
+                                List.of(
+                                        read.toBuilder().setDenies(true).setName("a").build(),
+                                        read.toBuilder().setPrincipal("Group:app").build(),
+                                        read.toBuilder().setHost("localhost").build(),
+                                        read.toBuilder()
+                                                .setResource(Resource.RESOURCE_CLUSTER)
+                                                .setName(Permission.CLUSTER_NAME)
+                                                .build(),
+                                        read.toBuilder()
+                                                .setResource(Resource.RESOURCE_USER)
+                                                .build())),
+                        "127.0.0.1");
+
+        assertThat(acl.permits(APP, Authorizer.ANYTHING, Action.CONSUME)).isFalse();
+        assertThat(acl.permits(APP, "logs/b", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(new Subject("Group:app"), "logs/b", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(APP, Authorizer.ACCESS, Action.CONSUME)).isFalse();
+    }
+
+    @Test
+    void createOnTheClusterCreatesEveryTopicThatTheFileDoesNotDeny() {
+        ClusterAcl acl = acl(rules("app * create", "app logs/a deny create"));
+
+        assertThat(acl.allowsOnClusterOrTopic(APP, "a", OPERATION_CREATE)).isTrue();
+        assertThat(acl.allowsOnClusterOrTopic(APP, "secrets", OPERATION_CREATE)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "app logs/a write, true",
+        "app logs/a read, false",
+        "app logs/a write;app logs/a deny write, false",
+        "app logs/a* write;app logs/a deny write, true",
+        "app logs/ab* write;app logs/a* deny all, false",
+        "app logs/* write;app logs/a* deny write, true",
+        "app logs/a write;User:* logs/* deny write, false"
+    })
+    void findsWhetherSomeTopicMayBeWritten(String lines, boolean expected) {
+        assertThat(acl(rules(lines.split(";"))).permitsOnSomeTopic(APP, Action.PRODUCE))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void onlyAStoredDescribeOnTheClusterListsEverything() {
+        ClusterAcl acl = acl(rules("app * inspect"));
+
+        assertThat(acl.listsEverything(APP)).isTrue();
+        assertThat(acl.listsEverything(ROOT)).isFalse();
+    }
+
+    @Test
     void onlyAlterOnTheClusterChangesUsersAndRules() {
         assertThat(acl(rules("app logs/* all")).permits(APP, Authorizer.ACCESS, Action.MANAGE))
                 .isFalse();
@@ -115,7 +231,10 @@ final class ClusterAclTest {
         RuleEntry rule = rules("app logs/a read").getFirst().toBuilder().setName("a*").build();
 
         assertThat(acl(List.of(rule)).permits(APP, "logs/ab", Action.CONSUME)).isFalse();
-        assertThat(RuleLines.warning(rule)).get().asString().contains("can never match");
+        assertThat(RuleChecks.warnings(rule))
+                .singleElement()
+                .asString()
+                .contains("can never match");
     }
 
     @ParameterizedTest
@@ -127,14 +246,17 @@ final class ClusterAclTest {
                 "app logs/ consume",
                 "* logs/a consume",
                 "Group:app logs/a consume",
-                "CN=app,O=shop logs/a consume"
+                "O=shop,CN=a,CN=b logs/a consume",
+                "app logs/a consume from localhost",
+                "app logs/a consume from 10.1",
+                "app logs/a consume from 10.0.0.0/8"
             })
-    void rejectsWhatItCannotHonour(String line) {
+    void rejectsALineThatWouldNotDoWhatItSays(String line) {
         assertThatThrownBy(() -> rules(line)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void usesNoRuleBeforeTheCatalogueIsCurrent() {
+    void usesOnlyDenialsBeforeTheCatalogueIsCurrent() {
         Catalogue catalogue = new Catalogue(() -> {});
         AtomicBoolean isLoaded = new AtomicBoolean();
         StoredAccess stored =
@@ -144,15 +266,17 @@ final class ClusterAclTest {
                         () -> {
                             throw new AssertionError();
                         });
-        ClusterAcl acl = stored.beside(new DeniesSecrets());
+        ClusterAcl acl = stored.beside(TestRules.FILE);
         Registry granting =
                 Registry.newBuilder()
                         .setRevision(3)
-                        .addAllRules(rules("app logs/a consume"))
+                        .addAllRules(rules("app logs/a consume", "root logs/a deny consume"))
                         .build();
 
         catalogue.learn(CatalogueState.newBuilder().setRegistry(granting).build());
         assertThat(acl.permits(APP, "logs/a", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(ROOT, "logs/a", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(ROOT, "logs/b", Action.CONSUME)).isTrue();
         isLoaded.set(true);
         assertThat(acl.permits(APP, "logs/a", Action.CONSUME)).isTrue();
         long generation = acl.generation();

@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +38,7 @@ final class ScriptedNode {
 
     private volatile boolean hasMajority = true;
     private volatile Optional<NodeReport> ofPeer = Optional.empty();
+    private final AtomicReference<Runnable> atBarrier = new AtomicReference<>(() -> {});
     private long index; // guarded by this
 
     ScriptedNode(PeerNetwork network, Path data) {
@@ -79,11 +81,12 @@ final class ScriptedNode {
             case "leadership" -> new Leadership(1, Optional.empty(), true);
             case "nodes" ->
                     ofPeer.map(_ -> new ClusterNode("b", address, address)).stream().toList();
-            case "barrier" ->
-                    hasMajority
-                            ? CompletableFuture.completedFuture(null)
-                            : CompletableFuture.failedFuture(
-                                    new OutcomeUnknownException("timeout"));
+            case "barrier" -> {
+                Objects.requireNonNull(atBarrier.getAndSet(() -> {})).run();
+                yield hasMajority
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(new OutcomeUnknownException("timeout"));
+            }
             case "propose" -> {
                 commit((Bytes) arguments[1]);
                 yield CompletableFuture.completedFuture(null);
@@ -92,7 +95,7 @@ final class ScriptedNode {
         };
     }
 
-    private synchronized void commit(Bytes command) {
+    synchronized void commit(Bytes command) {
         catalogue.apply(++index, CommandKind.content(command));
     }
 
@@ -127,6 +130,11 @@ final class ScriptedNode {
 
     void delete(LogState partition) {
         commit(Change.newBuilder().addDelete(current(partition)));
+    }
+
+    /// Lets the node apply what `catchingUp` commits only when it next catches up.
+    void atNextBarrier(Runnable catchingUp) {
+        atBarrier.set(catchingUp);
     }
 
     void hasMajority(boolean has) {

@@ -1,6 +1,7 @@
 package proglog.consensus.jraft;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import proglog.OffsetRange;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Measure;
+import proglog.consensus.StateMachine;
 import proglog.consensus.engine.DirectoryOwner;
 import proglog.storage.DurableFiles;
 import proglog.storage.SealedStore;
@@ -242,6 +244,29 @@ public record NodeFiles(Path directory) {
         try (RaftLog log = open(config)) {
             long index = log.nextIndex() - 1;
             return new LastEntry(log.term(index), index);
+        }
+    }
+
+    /// Gives `machine` the last snapshot of the node, which must be stopped, and then every later
+    /// command in its log, committed or not.
+    public void replay(ConsensusConfig config, StateMachine<?> machine) throws IOException {
+        long applied = 0;
+        Optional<Path> state = lastSnapshot().map(folder -> folder.resolve(STATE));
+        if (state.isPresent()) {
+            applied = SnapshotState.read(state.get()).index();
+            try (InputStream content = SnapshotState.content(state.get())) {
+                machine.restore(content);
+            }
+        }
+        try (RaftLog log = open(config)) {
+            for (long index = Math.max(applied + 1, log.firstIndex());
+                    index < log.nextIndex();
+                    index++) {
+                Bytes command = log.read(index).command();
+                if (!command.isEmpty()) {
+                    var _ = machine.apply(index, command);
+                }
+            }
         }
     }
 

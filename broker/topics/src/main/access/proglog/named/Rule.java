@@ -1,0 +1,71 @@
+package proglog.named;
+
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
+
+import java.net.InetAddress;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import proglog.named.v1.RuleEntry;
+import proglog.named.v1.RuleEntry.Operation;
+
+/// A stored rule that can match a client, with its principal and its host parsed. Immutable.
+record Rule(RuleEntry entry, Principal principal, Optional<InetAddress> host) {
+
+    private static final Set<Operation> IMPLYING_DESCRIBE =
+            EnumSet.of(OPERATION_READ, OPERATION_WRITE, OPERATION_DELETE, OPERATION_ALTER);
+
+    /// Empty if `entry` can match no client. Kafka stores such a binding, too.
+    static Optional<Rule> of(RuleEntry entry) {
+        Optional<InetAddress> host = address(entry.getHost());
+        return Principal.of(entry.getPrincipal())
+                .filter(_ -> host.isPresent() || entry.getHost().isEmpty())
+                .map(principal -> new Rule(entry, principal, host));
+    }
+
+    /// The IP address that `host` spells. As in Kafka, a host name is never resolved.
+    static Optional<InetAddress> address(String host) {
+        if (host.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            // The JDK also reads 10.1 as 10.0.0.1.
+            return Optional.of(InetAddress.ofLiteral(host))
+                    .filter(found -> host.contains(":") || found.getHostAddress().equals(host));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Whether it is limited to a host or a distinguished name.
+    boolean isLimited() {
+        return host.isPresent() || principal.certificate().isPresent();
+    }
+
+    boolean appliesTo(Origin origin) {
+        if (!origin.isKnown()) {
+            return entry.getDenies() || !isLimited();
+        }
+        return (host.isEmpty() || host.equals(origin.host()))
+                && (principal.certificate().isEmpty()
+                        || principal.certificate().equals(origin.certificate()));
+    }
+
+    /// As in Kafka, a denial implies nothing.
+    boolean covers(Operation asked) {
+        Operation own = entry.getOperation();
+        if (own == asked || own == OPERATION_ALL) {
+            return true;
+        }
+        return !entry.getDenies()
+                && ((asked == OPERATION_DESCRIBE && IMPLYING_DESCRIBE.contains(own))
+                        || (asked == OPERATION_DESCRIBE_CONFIGS && own == OPERATION_ALTER_CONFIGS));
+    }
+}

@@ -1,0 +1,129 @@
+package proglog.named;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import proglog.named.v1.AccessChanged;
+import proglog.named.v1.RuleEntry;
+import proglog.named.v1.RuleEntry.Operation;
+import proglog.named.v1.RuleLine;
+import proglog.security.Authorizer;
+import proglog.security.Subject;
+
+/// Adds and removes the rules that `caller` names in the words of a policy file, all or none, and
+/// warns where other rules keep a change from having its apparent effect.
+record RuleChanges(StoredAccess stored, ClusterAcl acl, String node, Subject caller) {
+
+    AccessChanged add(List<RuleLine> lines) {
+        List<RuleEntry> rules = new ArrayList<>();
+        for (RuleLine line : lines) {
+            rules.addAll(RuleLines.parse(line));
+            requireUnambiguous(line, rules.getLast());
+        }
+        AccessChanged.Builder changed = stored.add(rules, caller).toBuilder();
+        for (RuleLine line : lines) {
+            warn("despite", line, RuleLines.parse(line).getFirst().getDenies(), changed);
+        }
+        return changed.build();
+    }
+
+    // An operator who types that means all topics, and would make an administrator.
+    private static void requireUnambiguous(RuleLine line, RuleEntry rule) {
+        if (line.getObject().equals(Authorizer.EVERYTHING)
+                && rule.getOperation() == Operation.OPERATION_ALL) {
+            throw new IllegalArgumentException(
+                    "* is the cluster, and covers no topic or group: for all of those, write 'logs/*,groups/*,transactions/*' all; for Kafka's All on the cluster, which changes users and rules, write %s all"
+                            .formatted(Authorizer.ACCESS));
+        }
+    }
+
+    // Warns if the ACL allows, or denies, a part of what `line` is about. A node that has just
+    // started does not use the stored rules yet.
+    private void warn(
+            String word, RuleLine line, boolean isAllowed, AccessChanged.Builder changed) {
+        List<String> reasons =
+                stored.known().isPresent()
+                        ? Explanation.ofRule(acl, node, line).reasons(isAllowed)
+                        : List.of();
+        if (!reasons.isEmpty()) {
+            changed.addWarnings(
+                    "%s '%s', such a request is %s %s"
+                            .formatted(
+                                    word,
+                                    RuleLines.text(line),
+                                    isAllowed ? "allowed" : "denied",
+                                    String.join(" and ", reasons)));
+        }
+    }
+
+    AccessChanged remove(List<RuleLine> lines) {
+        List<RuleEntry> all = stored.current().getRulesList();
+        Set<RuleEntry> removed = new LinkedHashSet<>();
+        lines.forEach(line -> removed.addAll(find(line, all)));
+        AccessChanged.Builder changed = stored.remove(removed, caller).toBuilder();
+        RuleLines.show(List.copyOf(removed)).stream()
+                .filter(RuleChanges::canBeTyped)
+                .forEach(line -> warn("without", line, true, changed));
+        return changed.build();
+    }
+
+    // Kafka's tools store rules that no operator would type, and `acl list` has a line for each.
+    private List<RuleEntry> find(RuleLine line, List<RuleEntry> all) {
+        if (line.getObject().isEmpty() && line.getAction().isEmpty()) {
+            return allowing(line.getPrincipal(), all);
+        }
+        List<RuleEntry> asListed =
+                all.stream().filter(one -> RuleLines.show(List.of(one)).contains(line)).toList();
+        if (!asListed.isEmpty()) {
+            return asListed;
+        }
+        List<RuleEntry> named = RuleLines.parse(line);
+        List<RuleEntry> found =
+                all.stream().filter(one -> named.contains(RuleLines.plain(one))).toList();
+        if (!found.isEmpty()) {
+            return found;
+        }
+        if (Stream.of(true, false)
+                .flatMap(kind -> acl.ofFile(kind).stream())
+                .anyMatch(named::contains)) {
+            throw Rejection.failedPrecondition(
+                    "'%s' comes from the policy file of %s: remove its line from every node's file"
+                            .formatted(RuleLines.text(line), node));
+        }
+        throw notStored("'%s'".formatted(RuleLines.text(line)));
+    }
+
+    // The denials stay, because without them the principal might get what User:* has. A name also
+    // stands for each distinguished name that has it.
+    private static List<RuleEntry> allowing(String typed, List<RuleEntry> all) {
+        Principal wanted = Principal.typed(typed);
+        List<RuleEntry> found =
+                all.stream()
+                        .filter(one -> !one.getDenies())
+                        .filter(one ->
+                                Principal.of(one.getPrincipal())
+                                        .filter(wanted::includes)
+                                        .isPresent())
+                        .toList();
+        if (found.isEmpty()) {
+            throw notStored("that allows %s anything".formatted(wanted.shown()));
+        }
+        return found;
+    }
+
+    private static RuntimeException notStored(String rule) {
+        return new IllegalArgumentException(
+                "the cluster stores no rule %s, so nothing was removed; see proglog acl list"
+                        .formatted(rule));
+    }
+
+    private static boolean canBeTyped(RuleLine line) {
+        try {
+            return !RuleLines.parse(line).isEmpty();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+}

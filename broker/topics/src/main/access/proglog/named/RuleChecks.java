@@ -1,0 +1,130 @@
+package proglog.named;
+
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_PASSWORD_HASHES;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import proglog.named.v1.RuleEntry;
+import proglog.named.v1.RuleEntry.Operation;
+import proglog.named.v1.RuleEntry.Resource;
+import proglog.security.Authorizer;
+import proglog.security.LogText;
+import proglog.security.PrincipalName;
+
+/// Says whether the cluster can store a rule, and where a rule does not do what it appears to.
+final class RuleChecks {
+
+    private static final String STAR = Permission.ANY_NAME;
+    private static final int MAX_NAME_OF_REGISTRY_FORMAT = 255;
+
+    private RuleChecks() {}
+
+    /// Throws an `IllegalArgumentException` for a rule that Kafka rejects, too.
+    static void requireValid(RuleEntry rule) {
+        require(
+                rule.getResourceValue() != 0 && rule.getResource() != Resource.UNRECOGNIZED,
+                "the resource type is unknown");
+        require(
+                rule.getOperationValue() != 0 && rule.getOperation() != Operation.UNRECOGNIZED,
+                "the operation is unknown");
+        require(
+                rule.getPrincipal().contains(":"),
+                "the principal '%s' has no type: write User:<name>"
+                        .formatted(LogText.of(rule.getPrincipal())));
+        require(!rule.getName().isEmpty(), "a resource needs a name");
+        require(
+                Permission.hasNames(rule.getResource())
+                        || rule.getName().equals(Permission.CLUSTER_NAME),
+                "the cluster has only the name " + Permission.CLUSTER_NAME);
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+
+    /// Whether nodes that do not read [ClusterFormat#DENIALS] would misread the valid `rule`.
+    static boolean needsDenialsFormat(RuleEntry rule) {
+        return rule.getDenies()
+                || Rule.of(rule).map(Rule::isLimited).orElse(true)
+                || !Permission.exists(rule.getResource(), rule.getOperation())
+                || rule.getResource() == RESOURCE_PASSWORD_HASHES
+                || (rule.getIsPrefix() && !Permission.hasNames(rule.getResource()))
+                || Math.max(rule.getName().length(), rule.getPrincipal().length())
+                        > MAX_NAME_OF_REGISTRY_FORMAT;
+    }
+
+    /// What the author of the valid `rule` may not expect.
+    static Stream<String> warnings(RuleEntry rule) {
+        return Stream.of(aboutPrincipal(rule), aboutHost(rule), aboutName(rule), aboutPower(rule))
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<String> aboutPrincipal(RuleEntry rule) {
+        Optional<String> name = Principal.of(rule.getPrincipal()).map(Principal::name);
+        String shown = LogText.of(rule.getPrincipal());
+        if (name.isEmpty()) {
+            return Optional.of(
+                    "the principal '%s' matches no client: a client is User:<name>, or User:<a distinguished name with one CN>"
+                            .formatted(shown));
+        }
+        return when(
+                        name.get().contains(STAR) && !name.get().equals(PrincipalName.EVERYONE),
+                        "the principal '%s' matches only a certificate with a * in its name; User:* is every client"
+                                .formatted(shown))
+                .or(() -> aboutSpaces("principal", name.get()));
+    }
+
+    private static Optional<String> aboutHost(RuleEntry rule) {
+        return when(
+                !rule.getHost().isEmpty() && Rule.address(rule.getHost()).isEmpty(),
+                "the host '%s' matches no client: as in Kafka, a host is one IP address"
+                        .formatted(LogText.of(rule.getHost())));
+    }
+
+    private static Optional<String> aboutName(RuleEntry rule) {
+        String name = rule.getName();
+        if (Permission.isWildcard(rule)) {
+            return Optional.empty();
+        }
+        return when(
+                        rule.getResource() == RESOURCE_TOPIC && !name.matches("[-\\w.]{1,249}"),
+                        "the rule for the topic '%s' can never match: a topic's name has letters, digits, dots, hyphens and underscores"
+                                .formatted(LogText.of(name)))
+                .or(() ->
+                        when(
+                                name.contains(STAR),
+                                "the * in '%s' matches only a *: use a prefixed pattern"
+                                        .formatted(LogText.of(name))))
+                .or(() -> aboutSpaces("name", name));
+    }
+
+    private static Optional<String> aboutSpaces(String what, String text) {
+        return when(
+                !text.equals(text.strip()) || text.chars().anyMatch(Character::isISOControl),
+                "the %s '%s' has a control character, or a space at an end, and matches only with that; does it come from a file with Windows line ends?"
+                        .formatted(what, LogText.of(text)));
+    }
+
+    private static Optional<String> aboutPower(RuleEntry rule) {
+        return when(
+                isAdministrative(rule),
+                "%s may now change all users and rules, and so grant itself everything (manage on %s)"
+                        .formatted(LogText.of(rule.getPrincipal()), Authorizer.ACCESS));
+    }
+
+    private static boolean isAdministrative(RuleEntry rule) {
+        return !rule.getDenies()
+                && rule.getResource() == RESOURCE_CLUSTER
+                && (rule.getOperation() == OPERATION_ALL || rule.getOperation() == OPERATION_ALTER);
+    }
+
+    private static Optional<String> when(boolean holds, String warning) {
+        return holds ? Optional.of(warning) : Optional.empty();
+    }
+}

@@ -1,0 +1,46 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeEntry;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.Registry;
+
+/// Which nodes must confirm a revocation although they are no voters.
+final class RegistrySpreadTest {
+
+    @Test
+    void aSilentNodeCountsUntilItHasLeft() {
+        Registry.Builder registry = Registry.newBuilder();
+        List.of("registered", "stopped", "gone", "holder")
+                .forEach(name -> registry.putNodes(name, NodeEntry.getDefaultInstance()));
+        registry.putNodes("emptied", NodeEntry.newBuilder().setIsDraining(true).build());
+        CatalogueState all =
+                CatalogueState.newBuilder()
+                        .setRegistry(registry)
+                        .putLogs(
+                                "a",
+                                LogState.newBuilder()
+                                        .addCopies(CopyState.newBuilder().setNode("holder"))
+                                        .build())
+                        .build();
+        NodeReport stopping = NodeReport.newBuilder().setIsStopping(true).build();
+        Map<String, NodeReport> heard =
+                Map.of(
+                        "heard",
+                        NodeReport.getDefaultInstance(),
+                        "stopped",
+                        stopping,
+                        "holder",
+                        stopping);
+
+        assertThat(RegistrySpread.formerVoters(all, heard, "gone"::equals))
+                .containsExactly("heard", "holder", "registered");
+    }
+}
