@@ -1,8 +1,8 @@
 package proglog.kafka;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.requests.DeleteAclsResponse;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 import proglog.named.ClusterAcl;
 import proglog.named.StoredAccess;
-import proglog.named.v1.Registry;
+import proglog.named.v1.AccessChanged;
 import proglog.named.v1.RuleEntry;
 
 /// Lists, creates and deletes the stored rules as Kafka's ACL bindings. The list also has the rules
@@ -32,13 +32,18 @@ record AclsApi(StoredAccess stored) {
                     "this binding comes from the acl-policy-file: remove its line from every node's"
                             + " file");
 
+    private static final ApiError WITH_INVALID_DENIAL =
+            new ApiError(
+                    Errors.INVALID_REQUEST,
+                    "this binding was not stored, because a denial in the same request is invalid");
+
     DescribeAclsResponseData describe(AclBindingFilter filter, Caller caller) {
         caller.requireToInspect();
         ClusterAcl acl = acl(caller);
         var _ = stored.refresh();
         List<AclBinding> found =
-                Stream.concat(ofFile(acl), bindings(stored.known().orElseThrow()))
-                        .filter(filter::matches)
+                Stream.concat(ofFile(acl), bindings(stored.known().orElseThrow().getRulesList()))
+                        .filter(one -> Bindings.matches(filter, one))
                         .distinct()
                         .toList();
         return new DescribeAclsResponseData()
@@ -46,27 +51,29 @@ record AclsApi(StoredAccess stored) {
     }
 
     static Stream<AclBinding> ofFile(ClusterAcl acl) {
-        return Stream.concat(
-                Bindings.of(acl.ofFile(true), AclPermissionType.ALLOW),
-                Bindings.of(acl.ofFile(false), AclPermissionType.DENY));
+        return Stream.concat(bindings(acl.ofFile(true)), bindings(acl.ofFile(false)));
     }
 
-    private static Stream<AclBinding> bindings(Registry all) {
-        return Bindings.of(all.getRulesList(), AclPermissionType.ALLOW);
+    private static Stream<AclBinding> bindings(List<RuleEntry> rules) {
+        return rules.stream().flatMap(rule -> Bindings.of(rule).stream());
     }
 
+    /// As in Kafka, an invalid binding does not keep the others from being stored, unless it is a
+    /// denial: without that, the others might allow more than their author meant.
     CreateAclsResponseData create(CreateAclsRequestData request, Caller caller) {
         caller.requireToAlterCluster();
         var _ = acl(caller);
         List<RuleEntry> rules = new ArrayList<>();
         List<ApiError> checks = new ArrayList<>();
+        boolean lacksDenial = false;
         for (var asked : request.creations()) {
-            checks.add(KafkaErrors.ofTopic(() -> rules.add(Bindings.exactRule(asked))));
+            checks.add(KafkaErrors.ofTopic(() -> rules.add(Bindings.rule(asked))));
+            lacksDenial |=
+                    checks.getLast().isFailure()
+                            && asked.permissionType() != AclPermissionType.ALLOW.code();
         }
         ApiError storing =
-                KafkaErrors.ofTopic(() -> {
-                    var _ = stored.add(rules, caller.subject());
-                });
+                lacksDenial ? WITH_INVALID_DENIAL : KafkaErrors.ofTopic(() -> add(rules, caller));
         CreateAclsResponseData response = new CreateAclsResponseData();
         for (ApiError check : checks) {
             ApiError error = check.isFailure() ? check : storing;
@@ -79,23 +86,26 @@ record AclsApi(StoredAccess stored) {
         return response;
     }
 
+    private void add(List<RuleEntry> rules, Caller caller) {
+        AccessChanged changed = stored.add(rules, caller.subject());
+        if (rules.stream().anyMatch(RuleEntry::getDenies)) {
+            Revocations.requireFinal(changed);
+        }
+    }
+
     DeleteAclsResponseData delete(List<AclBindingFilter> filters, Caller caller) {
         caller.requireToAlterCluster();
         List<AclBinding> fixed = ofFile(acl(caller)).distinct().toList();
         List<AclBinding> deleted = new ArrayList<>();
         ApiError error =
                 KafkaErrors.ofTopic(() -> {
-                    List<AclBinding> found =
-                            bindings(stored.current())
-                                    .filter(one ->
-                                            filters.stream()
-                                                    .anyMatch(filter -> filter.matches(one)))
+                    List<RuleEntry> found =
+                            stored.current().getRulesList().stream()
+                                    .filter(rule -> matchesAny(filters, rule))
                                     .toList();
-                    var _ =
-                            stored.remove(
-                                    found.stream().map(Bindings::rule).collect(Collectors.toSet()),
-                                    caller.subject());
-                    deleted.addAll(found);
+                    Revocations.requireFinal(
+                            stored.remove(new LinkedHashSet<>(found), caller.subject()));
+                    bindings(found).forEach(deleted::add);
                 });
         DeleteAclsResponseData response = new DeleteAclsResponseData();
         for (AclBindingFilter filter : filters) {
@@ -105,12 +115,12 @@ record AclsApi(StoredAccess stored) {
                             .setErrorMessage(error.message());
             if (error.isSuccess()) {
                 deleted.stream()
-                        .filter(one -> filter.matches(one) && !fixed.contains(one))
+                        .filter(one -> Bindings.matches(filter, one) && !fixed.contains(one))
                         .forEach(one ->
                                 result.matchingAcls()
                                         .add(DeleteAclsResponse.matchingAcl(one, ApiError.NONE)));
                 fixed.stream()
-                        .filter(filter::matches)
+                        .filter(one -> Bindings.matches(filter, one))
                         .forEach(one ->
                                 result.matchingAcls()
                                         .add(DeleteAclsResponse.matchingAcl(one, OF_FILE)));
@@ -118,6 +128,12 @@ record AclsApi(StoredAccess stored) {
             response.filterResults().add(result);
         }
         return response;
+    }
+
+    private static boolean matchesAny(List<AclBindingFilter> filters, RuleEntry rule) {
+        return Bindings.of(rule)
+                .filter(one -> filters.stream().anyMatch(filter -> Bindings.matches(filter, one)))
+                .isPresent();
     }
 
     private static ClusterAcl acl(Caller caller) {

@@ -22,6 +22,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
 import proglog.named.Topics;
+import proglog.named.v1.RuleEntry.Operation;
 
 /// Dispatches the requests that only admin tools send. Thread-safe.
 record AdminApis(
@@ -40,6 +41,14 @@ record AdminApis(
                 new UsersApi(topics.access()));
     }
 
+    // kafka-configs asks for a user's quotas together with its credentials, which inspect shows.
+    private static ApiMessage noQuotas(Caller caller) {
+        if (!caller.mayOnCluster(Operation.OPERATION_DESCRIBE)) {
+            caller.requireToSeeClusterSettings();
+        }
+        return new DescribeClientQuotasResponseData().setErrorMessage(null);
+    }
+
     ApiMessage response(AbstractRequest body, Caller caller, Arrival arrival) {
         return switch (body.data()) {
             case DescribeAclsRequestData _ ->
@@ -49,11 +58,11 @@ record AdminApis(
                     acls.delete(((DeleteAclsRequest) body).filters(), caller);
             case DescribeUserScramCredentialsRequestData asked -> users.describe(asked, caller);
             case AlterUserScramCredentialsRequestData asked -> users.alter(asked, caller);
-            // kafka-configs asks for a user's quotas together with its credentials.
-            case DescribeClientQuotasRequestData _ ->
-                    new DescribeClientQuotasResponseData().setErrorMessage(null);
-            case AlterClientQuotasRequestData _ ->
-                    throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
+            case DescribeClientQuotasRequestData _ -> noQuotas(caller);
+            case AlterClientQuotasRequestData _ -> {
+                caller.requireToConfigureCluster();
+                throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
+            }
             case DescribeClusterRequestData asked -> cluster.describe(asked, caller, arrival);
             case DescribeLogDirsRequestData asked -> cluster.logDirs(asked, caller);
             case DescribeQuorumRequestData asked ->

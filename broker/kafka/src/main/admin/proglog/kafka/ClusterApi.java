@@ -84,7 +84,7 @@ record ClusterApi(Topics topics, String clusterId) {
                             partitions.stream()
                                     .flatMap(index -> replica(topic, index).stream())
                                     .toList();
-                    if (!replicas.isEmpty() && caller.sees(topic)) {
+                    if (!replicas.isEmpty() && (caller.listsEverything() || caller.sees(topic))) {
                         result.topics()
                                 .add(
                                         new DescribeLogDirsTopic()

@@ -30,6 +30,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
 
     private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
     private static final byte BROKER = ConfigResource.Type.BROKER.id();
+    private static final byte GROUP = ConfigResource.Type.GROUP.id();
 
     private record Resource(byte type, String name) {}
 
@@ -57,6 +58,11 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             Caller caller,
             DescribeConfigsResult result) {
         List<String> wanted = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
+        if (asked.resourceType() == GROUP) {
+            caller.requireOnGroup(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
+        } else if (asked.resourceType() != TOPIC) {
+            caller.requireToSeeClusterSettings();
+        }
         // Without a name, it asks for what has been changed on all brokers.
         if (asked.resourceType() == BROKER && !asked.resourceName().isEmpty()) {
             new BrokerConfig(topics, autoCreated, listeners)
@@ -151,8 +157,12 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             BiConsumer<Map<String, String>, List<TopicSetting>> change) {
         return TopicConfig.attempt(() -> {
             repeats.requireOnce(resource);
+            if (resource.type() == GROUP) {
+                caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
+            } else if (resource.type() != TOPIC) {
+                caller.requireToConfigureCluster();
+            }
             if (resource.type() == BROKER) {
-                caller.requireAnyPermission();
                 BrokerConfig.requireNoChange(operations);
                 return;
             }

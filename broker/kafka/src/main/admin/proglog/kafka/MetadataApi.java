@@ -70,7 +70,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 new MetadataResponseData()
                         .setClusterId(clusterId)
                         .setControllerId(brokers.id(topics.self()));
-        if (request.data().includeClusterAuthorizedOperations()) {
+        if (request.data().includeClusterAuthorizedOperations()
+                && caller.mayOnCluster(Operation.OPERATION_DESCRIBE)) {
             response.setClusterAuthorizedOperations(Operations.onCluster(caller));
         }
         for (Topics.Broker broker : brokers.listed()) {
@@ -155,17 +156,13 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 : names.getOrDefault(asked.topicId(), "");
     }
 
-    // Returns the error for the client; another client may have created the topic first. A client
-    // that may not create it is told only that it is missing, for a consumer then waits for it.
+    // Returns the error for the client; another client may have created the topic first.
     private Errors create(String topic, Caller caller) {
-        if (autoCreated == 0 || !caller.mayOnTopic(topic, Operation.OPERATION_CREATE)) {
+        if (autoCreated == 0) {
             String advice =
-                    autoCreated == 0
-                            ? DevAdvice.choose(
-                                    "start proglog dev without"
-                                            + " KAFKA_AUTO_CREATE_TOPICS_ENABLE=false",
-                                    "set kafka-auto-create")
-                            : "give the client the permission manage on it";
+                    DevAdvice.choose(
+                            "start proglog dev without KAFKA_AUTO_CREATE_TOPICS_ENABLE=false",
+                            "set kafka-auto-create");
             KafkaErrors.report(
                     new ApiError(
                             Errors.POLICY_VIOLATION,
@@ -175,6 +172,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
         }
         ApiError error =
                 KafkaErrors.ofTopic(() -> {
+                    caller.requireOnClusterOrTopic(topic, Operation.OPERATION_CREATE);
                     try {
                         topics.createOnFirstUse(topic, autoCreated);
                     } catch (RejectedException reserved) {
@@ -193,7 +191,9 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                     }
                 });
         boolean isFinal =
-                error.is(Errors.POLICY_VIOLATION) || error.is(Errors.INVALID_TOPIC_EXCEPTION);
+                error.is(Errors.POLICY_VIOLATION)
+                        || error.is(Errors.INVALID_TOPIC_EXCEPTION)
+                        || error.is(Errors.TOPIC_AUTHORIZATION_FAILED);
         return isFinal && topics.partitions(topic).isEmpty()
                 ? error.error()
                 : Errors.LEADER_NOT_AVAILABLE;

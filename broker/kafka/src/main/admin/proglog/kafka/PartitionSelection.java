@@ -46,7 +46,9 @@ record PartitionSelection(Optional<Map<String, Set<Integer>>> named) {
                                 topic,
                                 new TreeSet<>(
                                         IntStream.range(0, partitions.size()).boxed().toList())));
-        all.keySet().removeIf(topic -> !caller.sees(topic));
+        if (!caller.listsEverything()) {
+            all.keySet().removeIf(topic -> !caller.sees(topic));
+        }
         return all;
     }
 }

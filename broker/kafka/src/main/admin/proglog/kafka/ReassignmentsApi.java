@@ -24,7 +24,7 @@ record ReassignmentsApi(Topics topics) {
     /// As in Kafka, each partition has a result of its own, and the response waits for no move.
     AlterPartitionReassignmentsResponseData alter(
             AlterPartitionReassignmentsRequestData request, Caller caller) {
-        caller.requireAnyPermission();
+        caller.requireToMoveSome();
         Deadline deadline =
                 Deadline.after(
                         Duration.ofMillis(
@@ -90,6 +90,7 @@ record ReassignmentsApi(Topics topics) {
     /// Kafka's tool names that directory in the assignment that it prints for a rollback.
     AlterReplicaLogDirsResponseData alterDirectories(
             AlterReplicaLogDirsRequestData request, Caller caller) {
+        caller.requireToMoveSome();
         var response = new AlterReplicaLogDirsResponseData();
         for (var directory : request.dirs()) {
             for (var topic : directory.topics()) {

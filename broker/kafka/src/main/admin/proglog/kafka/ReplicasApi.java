@@ -3,7 +3,9 @@ package proglog.kafka;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
@@ -29,7 +31,7 @@ record ReplicasApi(Topics topics) {
 
     /// Starts all elections, and then waits for them together.
     ElectLeadersResponseData elect(ElectLeadersRequestData request, Caller caller) {
-        caller.requireAnyPermission();
+        caller.requireToMoveSome();
         boolean isUnclean = request.electionType() == ElectionType.UNCLEAN.value;
         if (!isUnclean && request.electionType() != ElectionType.PREFERRED.value) {
             throw Errors.INVALID_REQUEST.exception(
@@ -113,7 +115,9 @@ record ReplicasApi(Topics topics) {
                 .isPresent();
     }
 
-    // `kafka-topics --describe` sends this request too, so any permission on a topic is enough.
+    // Kafka needs Describe on the cluster. `kafka-topics --describe` sends this request too, so
+    // here
+    // it is enough to see the topics, whose metadata names the same replicas.
     ListPartitionReassignmentsResponseData reassignments(
             ListPartitionReassignmentsRequestData request, Caller caller) {
         KafkaErrors.requireCurrent(topics);
@@ -122,8 +126,14 @@ record ReplicasApi(Topics topics) {
         var selected =
                 PartitionSelection.of(
                         request.topics(), one -> one.name(), one -> one.partitionIndexes());
-        for (var topic : selected.resolve(topics, caller).entrySet()) {
-            caller.requireToSee(topic.getKey());
+        Map<String, Set<Integer>> asked = selected.resolve(topics, caller);
+        if (asked.isEmpty() || !asked.keySet().stream().allMatch(caller::sees)) {
+            caller.requireToInspect();
+        }
+        for (var topic : asked.entrySet()) {
+            if (!caller.listsEverything()) {
+                caller.requireToSee(topic.getKey());
+            }
             var ofTopic = new OngoingTopicReassignment().setName(topic.getKey());
             for (int index : topic.getValue()) {
                 topics.partition(topic.getKey(), index)

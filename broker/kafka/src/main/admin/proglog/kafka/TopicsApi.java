@@ -44,9 +44,13 @@ record TopicsApi(Topics topics, int usualPartitions) {
             CreatableTopicResult result = new CreatableTopicResult().setName(topic.name());
             ApiError error =
                     TopicConfig.attempt(() -> {
-                        caller.requireOnTopic(topic.name(), Operation.OPERATION_CREATE);
+                        caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_CREATE);
                         repeats.requireOnce(topic.name());
                         create(topic, request.validateOnly(), leaders, result);
+                        if (!caller.mayOnTopic(
+                                topic.name(), Operation.OPERATION_DESCRIBE_CONFIGS)) {
+                            withoutSettings(result);
+                        }
                     });
             if (response.topics().find(topic.name()) == null) {
                 response.topics()
@@ -56,6 +60,13 @@ record TopicsApi(Topics topics, int usualPartitions) {
             }
         }
         return response;
+    }
+
+    private static void withoutSettings(CreatableTopicResult result) {
+        result.setConfigs(List.of())
+                .setNumPartitions(NOT_SET)
+                .setReplicationFactor((short) NOT_SET)
+                .setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
 
     // The response must reach the client before it gives up.
@@ -232,7 +243,9 @@ record TopicsApi(Topics topics, int usualPartitions) {
             throw Errors.INVALID_REQUEST.exception("give either the name of a topic or its id");
         }
         if (asked.name() != null) {
-            return managed(topics, asked.name(), caller, Operation.OPERATION_DELETE);
+            caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+            topics.refresh(Deadline.never());
+            return KafkaErrors.partitions(topics, asked.name());
         }
         topics.refresh(Deadline.never());
         List<LogState> partitions =
@@ -243,7 +256,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
                                 () -> Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id"));
         String name = partitions.getFirst().getName();
         try {
-            caller.requireOnTopic(name, Operation.OPERATION_DELETE);
+            caller.requireOnClusterOrTopic(name, Operation.OPERATION_DELETE);
         } catch (TopicAuthorizationException denied) { // whose message names the topic
             throw caller.sees(name) ? denied : Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }

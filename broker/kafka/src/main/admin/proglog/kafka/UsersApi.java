@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,12 +24,17 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import proglog.named.StoredAccess;
+import proglog.named.v1.AccessChanged;
 import proglog.named.v1.Credential;
 import proglog.named.v1.Registry;
 import proglog.named.v1.UserEntry;
 
 /// Describes and changes the SCRAM credentials of users. As in Kafka, a new credential leaves the
 /// user's connections open. Thread-safe.
+///
+/// A request has one hash for each user, so nothing tells whether two mechanisms have the same
+/// password. A credential that replaces another sets a new password, and ends those of all
+/// mechanisms. One for a further mechanism ends nothing: that is how a password gets both.
 record UsersApi(StoredAccess stored) {
 
     private static final int MAX_SALT_BYTES = 256;
@@ -125,7 +131,7 @@ record UsersApi(StoredAccess stored) {
         String mechanism = mechanism(asked.mechanism()).mechanismName();
         UserEntry present =
                 users(stored.current()).getOrDefault(asked.name(), UserEntry.getDefaultInstance());
-        if (without(present, mechanism).getCredentialsCount() == present.getCredentialsCount()) {
+        if (!has(present, mechanism)) {
             throw Errors.RESOURCE_NOT_FOUND.exception(
                     "the user has no credential for " + mechanism);
         } else if (stored.usersOfFile().containsKey(asked.name())) {
@@ -133,13 +139,12 @@ record UsersApi(StoredAccess stored) {
                     "this node's users file has the user: first delete it from every node's file,"
                             + " with proglog user delete --file");
         }
-        return () -> {
-            var _ =
-                    stored.changeUser(
-                            asked.name(),
-                            user -> without(user, mechanism).build(),
-                            caller.subject());
-        };
+        return () ->
+                Revocations.requireFinal(
+                        stored.changeUser(
+                                asked.name(),
+                                user -> without(user, mechanism).build(),
+                                caller.subject()));
     }
 
     private Runnable upsertion(ScramCredentialUpsertion asked, Caller caller) {
@@ -150,17 +155,35 @@ record UsersApi(StoredAccess stored) {
         }
         Credential credential = credential(asked);
         return () -> {
-            var _ =
+            AtomicBoolean replaces = new AtomicBoolean();
+            AccessChanged changed =
                     stored.changeUser(
                             asked.name(),
-                            user ->
-                                    user.getCredentialsList().contains(credential)
-                                            ? user
-                                            : without(user, credential.getMechanism())
-                                                    .addCredentials(credential)
-                                                    .build(),
+                            user -> {
+                                if (user.getCredentialsList().contains(credential)) {
+                                    return user;
+                                }
+                                replaces.set(has(user, credential.getMechanism()));
+                                return with(user, credential);
+                            },
                             caller.subject());
+            if (replaces.get()) {
+                Revocations.requireFinal(changed);
+            }
         };
+    }
+
+    private static boolean has(UserEntry user, String mechanism) {
+        return user.getCredentialsList().stream()
+                .anyMatch(one -> one.getMechanism().equals(mechanism));
+    }
+
+    private static UserEntry with(UserEntry user, Credential credential) {
+        UserEntry.Builder kept =
+                has(user, credential.getMechanism())
+                        ? UserEntry.newBuilder().setPasswordId(user.getPasswordId())
+                        : user.toBuilder().clearHasOnePassword();
+        return kept.addCredentials(credential).build();
     }
 
     private static Credential credential(ScramCredentialUpsertion asked) {
@@ -195,7 +218,6 @@ record UsersApi(StoredAccess stored) {
                                 "the mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512"));
     }
 
-    // The password before goes as well, because a new credential has another salt.
     private static UserEntry.Builder without(UserEntry user, String mechanism) {
         Predicate<Credential> stays = one -> !one.getMechanism().equals(mechanism);
         return user.toBuilder()

@@ -25,6 +25,7 @@ import proglog.OffsetRange;
 import proglog.named.History;
 import proglog.named.Partition;
 import proglog.named.Topics;
+import proglog.named.v1.RuleEntry.Operation;
 
 /// Finds the beginning and the end of a partition, the first record from a time on, and where a
 /// consumer must go on after a recovery. Thread-safe.
@@ -67,7 +68,9 @@ record OffsetsApi(Topics topics) {
                 EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
                 ApiError error =
                         KafkaErrors.ofPartition(() -> {
-                            caller.requireToSee(topic.topic());
+                            if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
+                                caller.requireToSee(topic.topic());
+                            }
                             endOfEpoch(
                                     KafkaErrors.led(topics, topic.topic(), asked.partition()),
                                     asked,

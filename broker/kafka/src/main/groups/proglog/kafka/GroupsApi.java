@@ -306,7 +306,9 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
         return new ListGroupsResponseData()
                 .setGroups(
                         GroupSummaries.listed(coordinator).stream()
-                                .filter(group -> caller.seesGroup(group.groupId()))
+                                .filter(group ->
+                                        caller.listsEverything()
+                                                || caller.seesGroup(group.groupId()))
                                 .filter(group -> passes(asked.statesFilter(), group.groupState()))
                                 .filter(group -> passes(asked.typesFilter(), group.groupType()))
                                 .toList());

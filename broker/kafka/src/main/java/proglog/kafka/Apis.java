@@ -208,8 +208,14 @@ final class Apis {
     // requests.
     private void respond(
             Request request, AbstractRequest body, Connection connection, Arrival arrival) {
+        Supplier<ApiMessage> handler = () -> response(request, body, connection, arrival);
         Supplier<ApiMessage> response =
-                () -> responseOrError(body, () -> response(request, body, connection, arrival));
+                () ->
+                        responseOrError(
+                                body,
+                                () ->
+                                        Reauthorization.around(
+                                                connection.client().channel(), handler));
         MemoryPool.Share share = connection.client().share(responses);
         int missing = sendIfFree(request, response.get(), share, connection);
         if (missing > 0) {

@@ -102,6 +102,9 @@ final class Users implements AutoCloseable {
             client.identify(session.user());
             sessions.put(client, session);
         }
+        client.channel()
+                .attr(Reauthorization.LOG_IN)
+                .set(() -> accounts().orElseThrow().isValid(session));
         client.channel().closeFuture().addListener(_ -> evict(client));
         return true;
     }

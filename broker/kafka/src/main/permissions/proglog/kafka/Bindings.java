@@ -1,12 +1,10 @@
 package proglog.kafka;
 
-import static proglog.named.v1.RuleEntry.Resource.RESOURCE_DEFAULT_LOG;
-
-import com.google.protobuf.ProtocolMessageEnum;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
@@ -14,74 +12,62 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.jspecify.annotations.Nullable;
 import proglog.named.StoredAccess;
 import proglog.named.v1.RuleEntry;
-import proglog.named.v1.RuleEntry.Operation;
-import proglog.named.v1.RuleEntry.Resource;
+import proglog.security.PrincipalName;
 
 /// Translates between Kafka's ACL bindings and the cluster's rules.
 final class Bindings {
 
     private static final String ANY_HOST = "*";
 
+    // The stored rule has an empty host for every host, but Kafka's empty host matches none.
+    private static final String NO_HOST = "(empty)";
+
     private Bindings() {}
 
-    /// The rules as bindings, without those of the default log, which Kafka does not know.
-    static Stream<AclBinding> of(List<RuleEntry> rules, AclPermissionType permission) {
-        return rules.stream()
-                .filter(rule -> rule.getResource() != RESOURCE_DEFAULT_LOG)
-                .map(rule ->
-                        new AclBinding(
-                                new ResourcePattern(
-                                        ResourceType.fromCode((byte) rule.getResourceValue()),
-                                        rule.getName(),
-                                        rule.getIsPrefix()
-                                                ? PatternType.PREFIXED
-                                                : PatternType.LITERAL),
-                                new AccessControlEntry(
-                                        rule.getPrincipal(),
-                                        ANY_HOST,
-                                        AclOperation.fromCode((byte) rule.getOperationValue()),
-                                        permission)));
+    /// Empty for a resource that Kafka does not know, such as the default log.
+    static Optional<AclBinding> of(RuleEntry rule) {
+        ResourceType type = ResourceType.fromCode((byte) rule.getResourceValue());
+        if (type.isUnknown()) {
+            return Optional.empty();
+        }
+        String host = rule.getHost().equals(NO_HOST) ? "" : rule.getHost();
+        return Optional.of(
+                new AclBinding(
+                        new ResourcePattern(
+                                type,
+                                rule.getName(),
+                                rule.getIsPrefix() ? PatternType.PREFIXED : PatternType.LITERAL),
+                        new AccessControlEntry(
+                                rule.getPrincipal(),
+                                rule.getHost().isEmpty() ? ANY_HOST : host,
+                                AclOperation.fromCode((byte) rule.getOperationValue()),
+                                rule.getDenies()
+                                        ? AclPermissionType.DENY
+                                        : AclPermissionType.ALLOW)));
     }
 
-    /// The rule for a binding that allows something.
-    static RuleEntry rule(AclBinding binding) {
-        return RuleEntry.newBuilder()
-                .setPrincipal(binding.entry().principal())
-                .setResourceValue(binding.pattern().resourceType().code())
-                .setName(binding.pattern().name())
-                .setIsPrefix(binding.pattern().patternType() == PatternType.PREFIXED)
-                .setOperationValue(binding.entry().operation().code())
-                .build();
-    }
-
-    /// The rule that means exactly what `asked` does. Rejects a binding for which there is none.
-    static RuleEntry exactRule(AclCreation asked) {
-        ResourceType type = ResourceType.fromCode(asked.resourceType());
-        AclOperation operation = AclOperation.fromCode(asked.operation());
+    /// The rule that means what `asked` does. Rejects what Kafka rejects.
+    static RuleEntry rule(AclCreation asked) {
         PatternType pattern = PatternType.fromCode(asked.resourcePatternType());
-        require(
-                asked.permissionType() == AclPermissionType.ALLOW.code(),
-                "only the permission type ALLOW is supported; what no rule allows is denied");
-        require(asked.host().equals(ANY_HOST), "only the host * is supported");
-        require(pattern.isSpecific(), "a pattern must be LITERAL or PREFIXED");
-        require(
-                isKnown(Resource.forNumber(type.code())),
-                "the resource type %s is not supported".formatted(type));
-        require(
-                isKnown(Operation.forNumber(operation.code())),
-                "the operation %s is not supported".formatted(operation));
+        boolean allows = asked.permissionType() == AclPermissionType.ALLOW.code();
+        if (!pattern.isSpecific()
+                || (!allows && asked.permissionType() != AclPermissionType.DENY.code())) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "a binding must be LITERAL or PREFIXED, and ALLOW or DENY");
+        }
+        String host = asked.host().isEmpty() ? NO_HOST : asked.host();
         RuleEntry rule =
-                rule(
-                        new AclBinding(
-                                new ResourcePattern(type, asked.resourceName(), pattern),
-                                new AccessControlEntry(
-                                        asked.principal(),
-                                        ANY_HOST,
-                                        operation,
-                                        AclPermissionType.ALLOW)));
+                RuleEntry.newBuilder()
+                        .setPrincipal(asked.principal())
+                        .setResourceValue(ResourceType.fromCode(asked.resourceType()).code())
+                        .setName(asked.resourceName())
+                        .setIsPrefix(pattern == PatternType.PREFIXED)
+                        .setOperationValue(asked.operation())
+                        .setDenies(!allows)
+                        .setHost(host.equals(ANY_HOST) ? "" : host)
+                        .build();
         try {
             StoredAccess.requireValid(rule);
         } catch (IllegalArgumentException invalid) {
@@ -90,13 +76,24 @@ final class Bindings {
         return rule;
     }
 
-    private static boolean isKnown(@Nullable ProtocolMessageEnum value) {
-        return value != null && value.getNumber() != 0;
+    /// Whether `filter` matches `binding`, under any spelling of the same principal.
+    static boolean matches(AclBindingFilter filter, AclBinding binding) {
+        AccessControlEntryFilter wanted = filter.entryFilter();
+        return filter.patternFilter().matches(binding.pattern())
+                && new AccessControlEntryFilter(
+                                null, wanted.host(), wanted.operation(), wanted.permissionType())
+                        .matches(binding.entry())
+                && (wanted.principal() == null
+                        || plain(wanted.principal()).equals(plain(binding.entry().principal())));
     }
 
-    private static void require(boolean holds, String problem) {
-        if (!holds) {
-            throw Errors.INVALID_REQUEST.exception(problem);
+    private static String plain(String principal) {
+        try {
+            return principal.startsWith("User:")
+                    ? "User:" + PrincipalName.of(principal)
+                    : principal;
+        } catch (IllegalArgumentException _) {
+            return principal;
         }
     }
 }

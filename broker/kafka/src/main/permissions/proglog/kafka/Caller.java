@@ -1,23 +1,34 @@
 package proglog.kafka;
 
+import static org.apache.kafka.common.resource.Resource.CLUSTER_NAME;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_IDEMPOTENT_WRITE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_GROUP;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TRANSACTIONAL_ID;
+
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import proglog.HostPort;
 import proglog.named.ClusterAcl;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Action;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 import proglog.security.Subject;
 
 /// The client of a connection, and its permissions. Thread-safe.
@@ -29,40 +40,45 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
     /// in that client's certificate.
     static final AttributeKey<Subject> USER = AttributeKey.valueOf("proglog.user");
 
-    private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
     private static final int MAX_OBJECT = 320; // more than any name; the rules cache decisions
 
     /// Throws an `IllegalArgumentException` if there are `rules`, but neither a user nor a
     /// certificate with a name.
     static Caller of(Channel channel, Optional<Authorizer> rules) {
+        InetSocketAddress address = (InetSocketAddress) channel.remoteAddress();
+        if (rules.isEmpty()) {
+            return new Caller(new Subject("(plaintext)"), address, rules);
+        }
+        Subject user = channel.attr(USER).get();
+        Optional<X509Certificate> certificate =
+                user == null ? Optional.of(certificate(channel)) : Optional.empty();
         return new Caller(
-                rules.isEmpty() ? new Subject("(plaintext)") : subject(channel),
-                (InetSocketAddress) channel.remoteAddress(),
-                rules);
+                user == null ? nameIn(certificate.orElseThrow()) : user,
+                address,
+                Optional.of(ClusterAcl.of(rules.get()).from(address, certificate)));
     }
 
     /// The name in the client's certificate, if it has presented one with a name.
     static Optional<Subject> certified(Channel channel) {
         try {
-            return Optional.of(ofCertificate(channel));
+            return Optional.of(nameIn(certificate(channel)));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
-    private static Subject subject(Channel channel) {
-        Subject user = channel.attr(USER).get();
-        return user != null ? user : ofCertificate(channel);
+    private static Subject nameIn(X509Certificate certificate) {
+        return Subject.of(certificate)
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "the client certificate must have exactly one common"
+                                        + " name; issue one with proglog certs"));
     }
 
-    private static Subject ofCertificate(Channel channel) {
+    private static X509Certificate certificate(Channel channel) {
         try {
             SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
-            return Subject.of((X509Certificate) session.getPeerCertificates()[0])
-                    .orElseThrow(() ->
-                            new IllegalArgumentException(
-                                    "the client certificate must have exactly one common"
-                                            + " name; issue one with proglog certs"));
+            return (X509Certificate) session.getPeerCertificates()[0];
         } catch (SSLPeerUnverifiedException none) {
             throw new IllegalArgumentException(
                     "the client has no certificate; issue one with proglog certs", none);
@@ -76,125 +92,177 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
 
     /// Whether it may perform one of Kafka's operations.
     boolean may(Resource resource, String name, Operation operation) {
+        return isAllowed(name, acl -> acl.allows(subject, resource, name, operation));
+    }
+
+    private boolean isAllowed(String name, Predicate<ClusterAcl> question) {
         return rules.isEmpty()
-                || (name.length() <= MAX_OBJECT
-                        && ClusterAcl.of(rules.get()).allows(subject, resource, name, operation));
+                || (name.length() <= MAX_OBJECT && question.test(ClusterAcl.of(rules.get())));
     }
 
     boolean sees(String topic) {
-        return mayOnTopic(topic, Operation.OPERATION_DESCRIBE);
+        return mayOnTopic(topic, OPERATION_DESCRIBE);
     }
 
     boolean mayOnTopic(String topic, Operation operation) {
-        return may(Resource.RESOURCE_TOPIC, topic, operation);
+        return may(RESOURCE_TOPIC, topic, operation);
+    }
+
+    boolean mayOnCluster(Operation operation) {
+        return may(RESOURCE_CLUSTER, CLUSTER_NAME, operation);
     }
 
     boolean seesGroup(String group) {
-        return may(Resource.RESOURCE_GROUP, group, Operation.OPERATION_DESCRIBE);
+        return may(RESOURCE_GROUP, group, OPERATION_DESCRIBE);
+    }
+
+    boolean seesTransaction(String id) {
+        return may(RESOURCE_TRANSACTIONAL_ID, id, OPERATION_DESCRIBE);
+    }
+
+    /// Whether lists of groups and of partitions show it all of them.
+    boolean listsEverything() {
+        return isAllowed("", acl -> acl.listsEverything(subject));
     }
 
     /// A producer and a consumer both ask for metadata first, so the denial names no one action.
     void requireToSee(String topic) {
-        if (!sees(topic)) {
-            throw deny(
-                    Authorizer.LOGS + topic,
-                    "any",
-                    "produce (or consume, or manage)",
-                    Errors.TOPIC_AUTHORIZATION_FAILED);
-        }
+        require(() -> sees(topic), RESOURCE_TOPIC, topic, "any", "produce (or consume, or manage)");
     }
 
     void requireToSeeGroup(String group) {
-        if (!seesGroup(group)) {
-            requireOnGroup(group, Action.CONSUME);
-        }
+        require(() -> seesGroup(group), RESOURCE_GROUP, group, "consume");
     }
 
     void requireOnTopic(String topic, Action action) {
-        require(Authorizer.LOGS + topic, action, Errors.TOPIC_AUTHORIZATION_FAILED);
+        require(
+                () -> may(Authorizer.LOGS + topic, action),
+                RESOURCE_TOPIC,
+                topic,
+                action.policyName());
     }
 
     /// For a request that needs only one of the operations of `manage`, or the topic's settings.
     void requireOnTopic(String topic, Operation operation) {
-        if (!mayOnTopic(topic, operation)) {
-            boolean reads = operation == Operation.OPERATION_DESCRIBE_CONFIGS;
-            throw deny(
-                    Authorizer.LOGS + topic,
-                    reads ? "describe-configs" : "manage",
-                    reads ? "produce (or consume, or manage)" : "manage",
-                    Errors.TOPIC_AUTHORIZATION_FAILED);
-        }
+        require(() -> mayOnTopic(topic, operation), RESOURCE_TOPIC, topic, action(operation));
     }
 
-    /// Kafka lets a client that may alter the cluster move the replicas and leaders of any topic,
-    /// and abort its transactions.
+    /// Rejects a caller that may not create, or not delete, `topic`.
+    void requireOnClusterOrTopic(String topic, Operation operation) {
+        require(
+                () ->
+                        isAllowed(
+                                topic,
+                                acl -> acl.allowsOnClusterOrTopic(subject, topic, operation)),
+                RESOURCE_TOPIC,
+                topic,
+                "manage");
+    }
+
+    /// Rejects a caller that may move the replicas and leaders of no topic, or abort no
+    /// transaction. Kafka needs `Alter` on the cluster; here a topic's manager may do that, too.
+    void requireToMoveSome() {
+        requireOnCluster(this::movesSome, Authorizer.ACCESS, "manage");
+    }
+
+    private boolean movesSome() {
+        return mayOnCluster(OPERATION_ALTER)
+                || isAllowed("", acl -> acl.permitsOnSomeTopic(subject, Action.MANAGE));
+    }
+
     void requireToMove(String topic) {
-        if (!may(Authorizer.ACCESS, Action.MANAGE)) {
-            requireOnTopic(topic, Action.MANAGE);
-        }
+        require(
+                () -> mayOnCluster(OPERATION_ALTER) || may(Authorizer.LOGS + topic, Action.MANAGE),
+                RESOURCE_TOPIC,
+                topic,
+                "manage");
+    }
+
+    /// No such request changes anything here, but `kafka-reassign-partitions --verify` sends one.
+    void requireToConfigureCluster() {
+        requireOnCluster(
+                () -> mayOnCluster(OPERATION_ALTER_CONFIGS) || movesSome(),
+                Authorizer.EVERYTHING,
+                "alter-configs");
     }
 
     /// Rejects a caller that may not change users and rules.
     void requireToAlterCluster() {
-        require(Authorizer.ACCESS, Action.MANAGE, Errors.CLUSTER_AUTHORIZATION_FAILED);
-    }
-
-    void requireOnGroup(String group, Action action) {
-        require(Authorizer.GROUPS + group, action, Errors.GROUP_AUTHORIZATION_FAILED);
-    }
-
-    /// Rejects a caller that may not write with the transactional id `id`.
-    void requireOnTransaction(String id) {
-        requireOnTransaction(id, Operation.OPERATION_WRITE);
-    }
-
-    void requireToSeeTransaction(String id) {
-        requireOnTransaction(id, Operation.OPERATION_DESCRIBE);
-    }
-
-    boolean seesTransaction(String id) {
-        return may(Resource.RESOURCE_TRANSACTIONAL_ID, id, Operation.OPERATION_DESCRIBE);
-    }
-
-    private void requireOnTransaction(String id, Operation operation) {
-        if (!may(Resource.RESOURCE_TRANSACTIONAL_ID, id, operation)) {
-            throw deny(
-                    Authorizer.TRANSACTIONS + id,
-                    "produce",
-                    "produce",
-                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-        }
-    }
-
-    /// What every client needs, but no stranger.
-    void requireAnyPermission() {
-        if (!may(Authorizer.ANYTHING, Action.CONSUME)) {
-            require(Authorizer.ANYTHING, Action.PRODUCE, Errors.CLUSTER_AUTHORIZATION_FAILED);
-        }
+        requireOnCluster(() -> mayOnCluster(OPERATION_ALTER), Authorizer.ACCESS, "manage");
     }
 
     /// Rejects a caller that may not describe the cluster's disks, quorum, users and ACL.
     void requireToInspect() {
-        if (!may(Authorizer.ACCESS, Action.MANAGE)) {
-            require(Authorizer.EVERYTHING, Action.INSPECT, Errors.CLUSTER_AUTHORIZATION_FAILED);
-        }
+        requireOnCluster(() -> mayOnCluster(OPERATION_DESCRIBE), Authorizer.EVERYTHING, "inspect");
     }
 
-    private void require(String object, Action action, Errors rejection) {
-        if (!may(object, action)) {
-            throw deny(object, action.policyName(), action.policyName(), rejection);
-        }
+    void requireToSeeClusterSettings() {
+        requireOnCluster(
+                () -> mayOnCluster(OPERATION_DESCRIBE_CONFIGS),
+                Authorizer.EVERYTHING,
+                action(OPERATION_DESCRIBE_CONFIGS));
     }
 
-    private RuntimeException deny(String object, String audited, String advised, Errors rejection) {
-        audit.info(
-                "denied subject=\"{}\" action={} object=\"{}\" method=\"kafka\" peer={}",
-                subject,
-                audited,
-                LogText.of(object),
-                HostPort.of(address));
-        return rejection.exception(
-                "permission denied; grant it with proglog acl add, or a policy line like: p, %s, %s, %s"
-                        .formatted(subject, LogText.of(object), advised));
+    /// Rejects a caller that may not have a producer id.
+    void requireToProduceSomewhere() {
+        requireOnCluster(
+                () ->
+                        mayOnCluster(OPERATION_IDEMPOTENT_WRITE)
+                                || isAllowed(
+                                        "", acl -> acl.permitsOnSomeTopic(subject, Action.PRODUCE)),
+                Authorizer.LOGS + "<topic>",
+                "produce");
+    }
+
+    void requireOnGroup(String group, Action action) {
+        Operation operation = action == Action.MANAGE ? OPERATION_DELETE : OPERATION_READ;
+        require(
+                () -> may(RESOURCE_GROUP, group, operation),
+                RESOURCE_GROUP,
+                group,
+                action.policyName());
+    }
+
+    /// For the settings of `group`.
+    void requireOnGroup(String group, Operation operation) {
+        require(
+                () -> may(RESOURCE_GROUP, group, operation),
+                RESOURCE_GROUP,
+                group,
+                action(operation));
+    }
+
+    /// Rejects a caller that may not write with the transactional id `id`.
+    void requireOnTransaction(String id) {
+        require(
+                () -> may(RESOURCE_TRANSACTIONAL_ID, id, OPERATION_WRITE),
+                RESOURCE_TRANSACTIONAL_ID,
+                id,
+                "produce");
+    }
+
+    void requireToSeeTransaction(String id) {
+        require(() -> seesTransaction(id), RESOURCE_TRANSACTIONAL_ID, id, "produce");
+    }
+
+    private static String action(Operation operation) {
+        return operation == OPERATION_DESCRIBE_CONFIGS ? "describe-configs" : "manage";
+    }
+
+    private void require(BooleanSupplier holds, Resource resource, String name, String action) {
+        require(holds, resource, name, action, action);
+    }
+
+    private void requireOnCluster(BooleanSupplier holds, String object, String action) {
+        require(holds, RESOURCE_CLUSTER, object, action);
+    }
+
+    private void require(
+            BooleanSupplier holds, Resource resource, String name, String audited, String advised) {
+        Reauthorization.require(() -> {
+            if (!holds.getAsBoolean()) {
+                throw new Denial(resource, name).of(this, audited, advised);
+            }
+        });
     }
 }

@@ -2,6 +2,7 @@ package proglog.kafka;
 
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_CLUSTER_ACTION;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
@@ -9,15 +10,12 @@ import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_IDEMPOTENT_WRITE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
-import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_GROUP;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.List;
+import java.util.function.Predicate;
 import proglog.named.v1.RuleEntry.Operation;
-import proglog.named.v1.RuleEntry.Resource;
-import proglog.security.Action;
-import proglog.security.Authorizer;
 
 /// Computes a caller's authorized operations, as the protocol's bit field.
 final class Operations {
@@ -33,44 +31,43 @@ final class Operations {
                     OPERATION_DESCRIBE_CONFIGS,
                     OPERATION_ALTER_CONFIGS);
     private static final List<Operation> ON_GROUP =
-            List.of(OPERATION_READ, OPERATION_DELETE, OPERATION_DESCRIBE);
-    private static final List<Operation> ON_CLUSTER = List.of(OPERATION_ALTER, OPERATION_DESCRIBE);
+            List.of(
+                    OPERATION_READ,
+                    OPERATION_DELETE,
+                    OPERATION_DESCRIBE,
+                    OPERATION_DESCRIBE_CONFIGS,
+                    OPERATION_ALTER_CONFIGS);
+    private static final List<Operation> ON_CLUSTER =
+            List.of(
+                    OPERATION_CREATE,
+                    OPERATION_ALTER,
+                    OPERATION_DESCRIBE,
+                    OPERATION_CLUSTER_ACTION,
+                    OPERATION_DESCRIBE_CONFIGS,
+                    OPERATION_ALTER_CONFIGS,
+                    OPERATION_IDEMPOTENT_WRITE);
 
     private Operations() {}
 
     static int onTopic(Caller caller, String topic) {
-        return granted(caller, RESOURCE_TOPIC, topic, ON_TOPIC);
+        return granted(ON_TOPIC, operation -> caller.may(RESOURCE_TOPIC, topic, operation));
     }
 
     static int onGroup(Caller caller, String group) {
-        return granted(caller, RESOURCE_GROUP, group, ON_GROUP);
+        return granted(ON_GROUP, operation -> caller.may(RESOURCE_GROUP, group, operation));
     }
 
-    /// On the cluster, `CREATE` means any topic.
+    /// As in Kafka, a caller that may not describe the cluster is told none.
     static int onCluster(Caller caller) {
-        int granted =
-                granted(
-                        caller,
-                        RESOURCE_CLUSTER,
-                        org.apache.kafka.common.resource.Resource.CLUSTER_NAME,
-                        ON_CLUSTER);
-        granted |= bit(OPERATION_DESCRIBE_CONFIGS);
-        if (caller.may(Authorizer.ANYTHING, Action.CONSUME)
-                || caller.may(Authorizer.ANYTHING, Action.PRODUCE)) {
-            granted |= bit(OPERATION_IDEMPOTENT_WRITE);
-        }
-        return caller.mayOnTopic("*", OPERATION_CREATE) ? granted | bit(OPERATION_CREATE) : granted;
+        return caller.mayOnCluster(OPERATION_DESCRIBE)
+                ? granted(ON_CLUSTER, caller::mayOnCluster)
+                : 0;
     }
 
-    private static int granted(
-            Caller caller, Resource resource, String name, List<Operation> possible) {
+    private static int granted(List<Operation> possible, Predicate<Operation> isGranted) {
         return possible.stream()
-                .filter(operation -> caller.may(resource, name, operation))
-                .mapToInt(Operations::bit)
+                .filter(isGranted)
+                .mapToInt(operation -> 1 << operation.getNumber())
                 .reduce(0, (one, other) -> one | other);
-    }
-
-    private static int bit(Operation operation) {
-        return 1 << operation.getNumber();
     }
 }

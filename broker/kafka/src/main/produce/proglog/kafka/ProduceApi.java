@@ -67,7 +67,7 @@ final class ProduceApi {
             throw Errors.INVALID_REQUEST.exception("only one of producer id and epoch is set");
         }
 
-        caller.requireAnyPermission();
+        caller.requireToProduceSomewhere();
         if (request.producerId() < 0 && producerBytes.get() > Limits.PRODUCERS_BYTES) {
             throw crowding.rejection(
                     Errors.COORDINATOR_LOAD_IN_PROGRESS,

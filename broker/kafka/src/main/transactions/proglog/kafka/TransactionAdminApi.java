@@ -19,6 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
+import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.TransactionState;
 
 /// Lists, describes and aborts transactions, as `kafka-transactions` asks. Thread-safe.
@@ -170,6 +171,9 @@ record TransactionAdminApi(Topics topics) {
     /// Serves `WriteTxnMarkers`. Kafka would abort the transaction in the named partition only,
     /// which tears it. Here the coordinator aborts it in all.
     WriteTxnMarkersResponseData abort(WriteTxnMarkersRequestData asked, Caller caller) {
+        if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
+            caller.requireToMoveSome();
+        }
         var response = new WriteTxnMarkersResponseData();
         for (WritableTxnMarker marker : asked.markers()) {
             var ofMarker = new WritableTxnMarkerResult().setProducerId(marker.producerId());
@@ -193,7 +197,9 @@ record TransactionAdminApi(Topics topics) {
     }
 
     private void abort(WritableTxnMarker marker, String topic, int index, Caller caller) {
-        caller.requireToMove(topic);
+        if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
+            caller.requireToMove(topic);
+        }
         if (marker.transactionResult()) {
             throw Errors.INVALID_REQUEST.exception("only its producer can commit a transaction");
         }

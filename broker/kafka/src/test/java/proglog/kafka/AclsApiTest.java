@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import proglog.named.ClusterAcl;
+import proglog.named.v1.AccessChanged;
 import proglog.security.AclEntry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
@@ -96,7 +99,8 @@ final class AclsApiTest {
     void saysThatAnyPermissionWouldShowATopic() {
         assertThatThrownBy(() -> caller().requireToSee("unseen"))
                 .isInstanceOf(TopicAuthorizationException.class)
-                .hasMessageEndingWith("p, eve, logs/unseen, produce (or consume, or manage)");
+                .hasMessageEndingWith(
+                        "proglog acl add eve 'logs/unseen' produce (or consume, or manage)");
     }
 
     @Test
@@ -105,18 +109,39 @@ final class AclsApiTest {
 
         assertThat(names(Operations.onTopic(caller, "a")))
                 .containsOnly("WRITE", "DESCRIBE", "DESCRIBE_CONFIGS");
-        assertThat(names(Operations.onGroup(caller, "a"))).containsOnly("DELETE", "DESCRIBE");
+        assertThat(names(Operations.onGroup(caller, "a")))
+                .containsOnly("DELETE", "DESCRIBE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS");
         assertThat(Operations.onTopic(caller, "b")).isZero();
         assertThat(Operations.onGroup(caller, "b")).isZero();
     }
 
     @Test
-    void onlyTheManagerOfAllTopicsMayCreateOnTheCluster() {
-        Caller manager =
-                caller(allow("logs/*", Action.MANAGE), allow(Authorizer.ANYTHING, Action.PRODUCE));
+    void onlyACallerThatMayDescribeTheClusterLearnsItsOperationsThere() {
+        assertThat(names(Operations.onCluster(caller(allow("*", Action.INSPECT)))))
+                .containsOnly("DESCRIBE", "DESCRIBE_CONFIGS");
+        assertThat(Operations.onCluster(caller(allow("logs/*", Action.MANAGE)))).isZero();
+    }
 
-        assertThat(names(Operations.onCluster(manager)))
-                .containsOnly("CREATE", "IDEMPOTENT_WRITE", "DESCRIBE_CONFIGS");
-        assertThat(names(Operations.onCluster(caller()))).containsOnly("DESCRIBE_CONFIGS");
+    @Test
+    void aProducerIdNeedsThePermissionToProduceToSomeTopic() {
+        caller(allow("logs/a", Action.PRODUCE)).requireToProduceSomewhere();
+
+        assertThatThrownBy(
+                        caller(
+                                        allow("logs/a", Action.CONSUME),
+                                        allow(Authorizer.ANYTHING, Action.PRODUCE))
+                                ::requireToProduceSomewhere)
+                .isInstanceOf(ClusterAuthorizationException.class);
+    }
+
+    @Test
+    void aRevocationThatANodeHasNotConfirmedFailsAndNamesTheNode() {
+        Revocations.requireFinal(AccessChanged.getDefaultInstance());
+
+        assertThatThrownBy(() ->
+                        Revocations.requireFinal(
+                                AccessChanged.newBuilder().addLaggingNodes("n3").build()))
+                .isInstanceOf(TimeoutException.class)
+                .hasMessageContaining("n3");
     }
 }

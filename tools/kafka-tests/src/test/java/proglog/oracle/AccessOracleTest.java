@@ -52,7 +52,9 @@ final class AccessOracleTest {
     private static final long SEED =
             Long.parseLong(System.getenv().getOrDefault("ACCESS_ORACLE_SEED", "1"));
     private static final int STEPS = 120;
-    private static final List<String> PRINCIPALS = List.of("User:ann", "User:CN=ann", "User:*");
+    private static final List<String> PRINCIPALS =
+            List.of("User:ann", "User:CN=bob", "User:CN=ann,O=shop", "User:*", "Group:ann");
+    private static final List<String> HOSTS = List.of("*", "*", "10.0.0.7", "a.example");
     private static final List<String> NAMES = List.of("a", "ab", "a*b", "*");
     private static final List<String> USERS = List.of("ann", "bob", "");
 
@@ -154,26 +156,28 @@ final class AccessOracleTest {
                                             .thenApply(AccessOracleTest::sorted)));
         }
         ResourceType type =
-                any(List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.CLUSTER));
+                any(
+                        Stream.of(ResourceType.values())
+                                .filter(one -> one.code() > ResourceType.ANY.code())
+                                .toList());
         String name =
                 type == ResourceType.CLUSTER ? any(List.of("kafka-cluster", "other")) : any(NAMES);
-        PatternType pattern =
-                type == ResourceType.CLUSTER
-                        ? PatternType.LITERAL
-                        : any(List.of(PatternType.LITERAL, PatternType.PREFIXED));
+        PatternType pattern = any(List.of(PatternType.LITERAL, PatternType.PREFIXED));
         AclOperation operation =
-                any(
-                        List.of(
-                                AclOperation.ALL,
-                                AclOperation.DESCRIBE,
-                                type == ResourceType.CLUSTER
-                                        ? AclOperation.CREATE
-                                        : AclOperation.READ));
+                random.nextBoolean()
+                        ? AclOperation.READ
+                        : any(
+                                Stream.of(AclOperation.values())
+                                        .filter(one -> one.code() > AclOperation.ANY.code())
+                                        .toList());
         var binding =
                 new AclBinding(
                         new ResourcePattern(type, name, pattern),
                         new AccessControlEntry(
-                                any(PRINCIPALS), "*", operation, AclPermissionType.ALLOW));
+                                any(PRINCIPALS),
+                                any(HOSTS),
+                                operation,
+                                any(List.of(AclPermissionType.ALLOW, AclPermissionType.DENY))));
         return new Step(
                 "create " + binding, admin -> outcome(admin.createAcls(List.of(binding)).all()));
     }

@@ -106,7 +106,6 @@ final class Facts {
                                     || !Objects.equals(
                                             fields.get("configSource"),
                                             ConfigSource.TOPIC_CONFIG.id()));
-            case "authorizedOperations" -> differences.include("group settings");
             default -> false;
         };
     }
