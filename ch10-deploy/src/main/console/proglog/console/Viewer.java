@@ -17,11 +17,16 @@ record Viewer(Request request, Authorizer rules) {
     }
 
     boolean may(String object, Action action) {
-        return passes(subject -> rules.permits(subject, object, action));
+        return passes(subject -> acl().permits(subject, object, action));
     }
 
     boolean seesTransaction(String id) {
-        return passes(subject -> ClusterAcl.of(rules).seesTransaction(subject, id));
+        return passes(subject -> acl().seesTransaction(subject, id));
+    }
+
+    private ClusterAcl acl() {
+        return ClusterAcl.of(rules)
+                .from(request.caller().address(), request.caller().certificate());
     }
 
     // The gate admits a request without a certificate only from a trusted user of this machine.

@@ -6,6 +6,7 @@ import proglog.http.Filter;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
+import proglog.named.ClusterAcl;
 import proglog.named.NamedLogs;
 import proglog.named.Topics;
 import proglog.security.Action;
@@ -21,16 +22,19 @@ record LogGate(Authorizer rules, boolean isOpen) implements Filter {
 
     @Override
     public Response apply(Request request, Handler next) {
+        Authorizer own =
+                ClusterAcl.of(rules)
+                        .from(request.caller().address(), request.caller().certificate());
         Matcher path = OF_A_LOG.matcher(request.path());
         if (!path.lookingAt()) {
-            return new AdminGate(rules, isOpen).apply(request, next);
+            return new AdminGate(own, isOpen).apply(request, next);
         }
         Handler permitted =
                 NamedLogs.appendRefusal(path.group(1))
                         .filter(_ -> request.method().equals("POST"))
                         .<Handler>map(reason -> _ -> Response.error(403, reason))
                         .orElse(next);
-        return new AdminGate(new About(rules, Topics.object(path.group(1))), isOpen)
+        return new AdminGate(new About(own, Topics.object(path.group(1))), isOpen)
                 .apply(request, permitted);
     }
 

@@ -90,7 +90,9 @@ final class BackupService extends AgentImplBase {
         var paced =
                 FlowControlledResponses.of((ServerCallStreamObserver<BackupResponse>) responses);
         Optional<Subject> caller = Subject.current();
-        Thread.ofVirtual().name("backup").start(() -> respond(request, caller, paced));
+        BackupService own =
+                new BackupService(consensus, directory, named.map(NamedBackups::inCall));
+        Thread.ofVirtual().name("backup").start(() -> own.respond(request, caller, paced));
     }
 
     private void respond(

@@ -64,6 +64,11 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         }
     }
 
+    /// The same for the client of the current call, on any thread.
+    NamedBackups inCall() {
+        return new NamedBackups(logs, rules.inCall());
+    }
+
     /// The logs for a backup, whose snapshot of the default log is linked. Fails unless the caller
     /// can and may have all of them, and the hashes in that snapshot.
     List<LogInfo> list(BackupRequest request, Optional<Subject> caller) {
@@ -86,11 +91,12 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                     .asRuntimeException();
         }
         if (logs.access().hasHashes()
+                && !rules.permits(subject, Authorizer.ACCESS, Action.CONSUME)
                 && !rules.permits(subject, Authorizer.ACCESS, Action.MANAGE)) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
                             ("%1$s is not permitted to read the hashes of passwords, which a backup"
-                                 + " holds; to allow it: proglog acl add %1$s %2$s manage")
+                                 + " holds; to allow it: proglog acl add %1$s %2$s consume")
                                     .formatted(subject, Authorizer.ACCESS))
                     .asRuntimeException();
         }

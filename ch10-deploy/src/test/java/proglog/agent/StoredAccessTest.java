@@ -1,20 +1,28 @@
 package proglog.agent;
 
+import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
+import static org.apache.kafka.common.acl.AclPermissionType.DENY;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -22,10 +30,14 @@ import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -36,6 +48,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -53,6 +66,7 @@ import proglog.named.v1.ChangeUserRequest.Step;
 import proglog.named.v1.ListAccessRequest;
 import proglog.named.v1.ListAccessResponse;
 import proglog.named.v1.RuleLine;
+import proglog.security.CertsCommand;
 
 /// Users and rules that the cluster stores, as Kafka's clients change and use them.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -68,6 +82,7 @@ final class StoredAccessTest {
     void start(@TempDir Path folder) throws IOException {
         agents = TestAgents.in(folder);
         kafka = new TestKafka(agents, List.of("a"));
+        agents.settings("a").put(Setting.KAFKA_AUTO_CREATE, "1");
         agents.start("a");
         Background.until(() -> agents.isReady("a"));
         root = kafka.admin("root");
@@ -153,52 +168,243 @@ final class StoredAccessTest {
                 .hasCauseInstanceOf(SaslAuthenticationException.class);
     }
 
+    private static AclBinding binding(
+            ResourceType type,
+            String name,
+            String principal,
+            String host,
+            AclOperation operation,
+            AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry(principal, host, operation, permission));
+    }
+
+    private static AclBinding deny(String user, String topic, String host) {
+        return binding(TOPIC, topic, "User:" + user, host, AclOperation.READ, DENY);
+    }
+
+    private Admin admin(String user) throws Exception {
+        upsert(user, "pencil");
+        return Admin.create(kafka.withPassword(SHA_512, user, "pencil"));
+    }
+
+    private void store(AclBinding... bindings) throws Exception {
+        root.createAcls(List.of(bindings)).all().get();
+    }
+
     @Test
-    void rejectsEachBindingThatItCannotHonour() throws Exception {
-        AclBinding sound = allow("some", "some", AclOperation.READ);
-        List<AclBinding> others =
+    void storesAndDeletesEveryBindingThatKafkaAccepts() throws Exception {
+        List<AclBinding> copied =
                 List.of(
-                        new AclBinding(
-                                sound.pattern(),
-                                new AccessControlEntry(
-                                        "User:some",
-                                        "*",
-                                        AclOperation.READ,
-                                        AclPermissionType.DENY)),
-                        new AclBinding(
-                                sound.pattern(),
-                                new AccessControlEntry(
-                                        "User:some",
-                                        "127.0.0.1",
-                                        AclOperation.READ,
-                                        AclPermissionType.ALLOW)),
-                        new AclBinding(
-                                sound.pattern(),
-                                new AccessControlEntry(
-                                        "Group:some",
-                                        "*",
-                                        AclOperation.READ,
-                                        AclPermissionType.ALLOW)),
+                        deny("some", "some", "*"),
+                        binding(TOPIC, "some", "User:some", "10.0.0.7", AclOperation.READ, ALLOW),
+                        binding(TOPIC, "some", "User:some", "a.example", AclOperation.READ, ALLOW),
+                        binding(TOPIC, "some", "User:some", "", AclOperation.READ, ALLOW),
+                        binding(TOPIC, "some", "Group:some", "*", AclOperation.READ, ALLOW),
                         allow("CN=some,O=shop", "some", AclOperation.READ),
                         allow("some", "some", AclOperation.CLUSTER_ACTION),
-                        new AclBinding(
-                                new ResourcePattern(
-                                        ResourceType.DELEGATION_TOKEN, "some", PatternType.LITERAL),
-                                sound.entry()));
+                        binding(
+                                ResourceType.GROUP,
+                                "some",
+                                "User:some",
+                                "*",
+                                AclOperation.WRITE,
+                                ALLOW),
+                        binding(
+                                ResourceType.USER,
+                                "some",
+                                "User:some",
+                                "*",
+                                AclOperation.CREATE_TOKENS,
+                                ALLOW),
+                        binding(
+                                ResourceType.DELEGATION_TOKEN,
+                                "some",
+                                "User:some",
+                                "*",
+                                AclOperation.DESCRIBE,
+                                ALLOW));
+        var all =
+                new AclBindingFilter(
+                        new ResourcePatternFilter(ResourceType.ANY, "some", PatternType.ANY),
+                        AccessControlEntryFilter.ANY);
 
-        var results =
-                root.createAcls(Stream.concat(Stream.of(sound), others.stream()).toList()).values();
+        root.createAcls(copied).all().get();
 
-        assertThat(Objects.requireNonNull(results.get(sound)).get()).isNull();
-        assertThat(others)
-                .allSatisfy(one ->
-                        assertThatThrownBy(Objects.requireNonNull(results.get(one))::get)
-                                .hasCauseInstanceOf(InvalidRequestException.class));
+        assertThat(root.describeAcls(all).values().get())
+                .containsExactlyInAnyOrderElementsOf(copied);
+        assertThat(root.deleteAcls(List.of(all)).all().get())
+                .containsExactlyInAnyOrderElementsOf(copied);
         assertThatThrownBy(
                         root.deleteAcls(List.of(allow("root", "*", AclOperation.READ).toFilter()))
                                         .all()
                                 ::get)
                 .hasCauseInstanceOf(PolicyViolationException.class);
+    }
+
+    @Test
+    void storesNoPermissionWithoutTheDenialOfItsRequest() throws Exception {
+        AclBinding everyone = allow("*", "half", AclOperation.READ);
+        AclBinding invalid =
+                binding(ResourceType.CLUSTER, "half", "User:bob", "*", AclOperation.READ, DENY);
+
+        assertThat(root.createAcls(List.of(everyone, invalid)).values().values())
+                .hasSize(2)
+                .allSatisfy(result ->
+                        assertThatThrownBy(result::get)
+                                .hasCauseInstanceOf(InvalidRequestException.class));
+        assertThat(root.describeAcls(everyone.toFilter()).values().get()).isEmpty();
+    }
+
+    @Test
+    void aFilterFindsEverySpellingOfItsPrincipal() throws Exception {
+        AclBinding spelled = allow("CN=carol", "spelled", AclOperation.READ);
+        AclBindingFilter plain = allow("carol", "spelled", AclOperation.READ).toFilter();
+        store(spelled, allow("CN=carol,O=other", "spelled", AclOperation.READ));
+
+        assertThat(root.describeAcls(plain).values().get()).containsExactly(spelled);
+        assertThat(root.deleteAcls(List.of(plain)).all().get()).containsExactly(spelled);
+    }
+
+    @Test
+    void everyPortHonoursDenialsAndHosts() throws Exception {
+        List<String> topics = List.of("here", "elsewhere", "denied-here", "denied-elsewhere");
+        root.createTopics(topics.stream().map(name -> TestKafka.topic(name, 1)).toList())
+                .all()
+                .get();
+        assertThat(
+                        CertsCommand.commandLine()
+                                .execute(
+                                        "client",
+                                        "reader",
+                                        "--dir",
+                                        agents.certificates().toString()))
+                .isZero();
+        store(
+                binding(TOPIC, "here", "User:reader", "127.0.0.1", AclOperation.READ, ALLOW),
+                binding(TOPIC, "elsewhere", "User:reader", "10.0.0.7", AclOperation.READ, ALLOW),
+                allow("*", "denied-here", AclOperation.READ),
+                allow("*", "denied-elsewhere", AclOperation.READ),
+                deny("reader", "denied-here", "127.0.0.1"),
+                deny("reader", "denied-elsewhere", "10.0.0.7"));
+        try (var consumer = kafka.consumer("reader");
+                var producer = kafka.producer("root");
+                Proglog client = agents.connect("reader");
+                HttpClient https = PemClient.in(agents.certificates(), Optional.of("reader"))) {
+            for (String topic : topics) {
+                producer.send(new ProducerRecord<>(topic, "x")).get();
+                boolean isOpen = topic.equals("here") || topic.equals("denied-elsewhere");
+                consumer.assign(List.of(new TopicPartition(topic, 0)));
+                URI record =
+                        URI.create(
+                                "https://127.0.0.1:%s/logs/%s/records/0"
+                                        .formatted(
+                                                agents.agent("a").adminAddress().getPort(), topic));
+
+                assertThat(catchThrowable(() -> TestKafka.take(consumer, 1)) == null)
+                        .as("Kafka, " + topic)
+                        .isEqualTo(isOpen);
+                assertThat(catchThrowable(() -> client.log(topic).read(0)) == null)
+                        .as("gRPC, " + topic)
+                        .isEqualTo(isOpen);
+                assertThat(
+                                https.send(
+                                                HttpRequest.newBuilder(record).build(),
+                                                BodyHandlers.discarding())
+                                        .statusCode())
+                        .as("HTTP, " + topic)
+                        .isEqualTo(isOpen ? 200 : 403);
+            }
+        }
+    }
+
+    @Test
+    void settingsNeedTheirOwnOperation() throws Exception {
+        store(allow("maker", "made", AclOperation.CREATE));
+        var broker = new ConfigResource(ConfigResource.Type.BROKER, "");
+        try (Admin maker = admin("maker")) {
+            var created = maker.createTopics(List.of(TestKafka.topic("made", 1)));
+            created.all().get();
+
+            assertThatThrownBy(created.config("made")::get)
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+            assertThatThrownBy(maker.describeConfigs(List.of(broker)).all()::get)
+                    .hasCauseInstanceOf(ClusterAuthorizationException.class);
+            assertThatThrownBy(
+                            maker.listPartitionReassignments(Set.of(new TopicPartition("made", 0)))
+                                            .reassignments()
+                                    ::get)
+                    .hasCauseInstanceOf(ClusterAuthorizationException.class);
+        }
+    }
+
+    @Test
+    void aProducerThatMayNotCreateItsTopicFailsAtOnce() throws Exception {
+        upsert("writer", "pencil");
+        store(allow("writer", "absent", AclOperation.WRITE));
+        try (var producer = producer("writer", "pencil")) {
+            assertThatThrownBy(producer.send(new ProducerRecord<>("absent", "x"))::get)
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+        }
+    }
+
+    @Test
+    void noRuleOnGroupsDiscardsThePartitionOfAllGroups() throws Exception {
+        assertThat(
+                        CertsCommand.commandLine()
+                                .execute(
+                                        "client",
+                                        "grouper",
+                                        "--dir",
+                                        agents.certificates().toString()))
+                .isZero();
+        store(binding(ResourceType.GROUP, "*", "User:grouper", "*", AclOperation.ALL, ALLOW));
+        assertThat(root.listConsumerGroupOffsets("first").all().get()).isNotEmpty();
+        try (Proglog client = agents.connect("grouper")) {
+            assertThatThrownBy(client.logs()::discardGroupOffsets)
+                    .hasMessageContaining("grouper is not permitted to manage logs/cluster:access");
+            assertThatThrownBy(() -> client.logs().recover("kafka:groups"))
+                    .hasMessageContaining("grouper is not permitted to manage logs/cluster:access");
+        }
+    }
+
+    @Test
+    void aNewPasswordEndsTheOldOneForEveryMechanism() throws Exception {
+        assertThat(change("billing", Step.STEP_ADD, "leaked")).isTrue();
+        assertThat(listed("billing").getMayHaveSeveralPasswords()).isFalse();
+
+        upsert("billing", "fresh");
+
+        for (String mechanism : List.of("PLAIN", "SCRAM-SHA-256", SHA_512)) {
+            assertThatThrownBy(() -> logIn(mechanism, "billing", "leaked"))
+                    .hasCauseInstanceOf(SaslAuthenticationException.class);
+        }
+        assertThat(listed("billing").getMechanismsList()).containsExactly(SHA_512);
+
+        var further = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        root.alterUserScramCredentials(
+                        List.of(new UserScramCredentialUpsertion("billing", further, "fresh")))
+                .all()
+                .get();
+
+        logIn("SCRAM-SHA-256", "billing", "fresh");
+        logIn(SHA_512, "billing", "fresh");
+        assertThat(listed("billing").getMayHaveSeveralPasswords()).isTrue();
+        var _ = change("billing", Step.STEP_REPLACE, "fresh");
+        assertThat(listed("billing").getMayHaveSeveralPasswords()).isFalse();
+    }
+
+    private ListAccessResponse.User listed(String user) throws IOException {
+        try (Proglog client = agents.connect("root")) {
+            return AccessGrpc.newBlockingStub(client.channel())
+                    .listAccess(ListAccessRequest.getDefaultInstance())
+                    .getUsersList()
+                    .stream()
+                    .filter(one -> one.getName().equals(user))
+                    .findAny()
+                    .orElseThrow();
+        }
     }
 
     @Test
@@ -246,7 +452,7 @@ final class StoredAccessTest {
     }
 
     @Test
-    void aBackupWithHashesNeedsThePermissionOfItsOwn() throws Exception {
+    void aBackupWithHashesNeedsAPermissionThatChangesNoRule() throws Exception {
         upsert("kept", "pencil");
         try (Proglog admin = agents.connect("root");
                 Proglog reader = agents.connect("nobody")) {
@@ -261,9 +467,13 @@ final class StoredAccessTest {
                             () -> Backup.write(reader.channel(), OutputStream.nullOutputStream()))
                     .hasMessageContaining("hashes of passwords");
 
-            var _ = rules.changeRules(grant("logs/cluster:access", "manage").build());
+            var _ = rules.changeRules(grant("logs/cluster:access", "consume").build());
             assertThat(Backup.write(reader.channel(), OutputStream.nullOutputStream()))
                     .isNotEmpty();
+            assertThatThrownBy(() ->
+                            AccessGrpc.newBlockingStub(reader.channel())
+                                    .changeRules(grant("*", "inspect").build()))
+                    .hasMessageStartingWith("PERMISSION_DENIED");
         }
     }
 
