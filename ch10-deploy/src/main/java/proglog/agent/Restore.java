@@ -57,6 +57,12 @@ public record Restore(AgentConfig config) {
                 .formatted(config.node().self().name(), next, former, held.offsets());
     }
 
+    /// Lines that name the users and rules which a restore or a recovery has put in force, and
+    /// which may include revoked ones. None if there are none.
+    public List<String> access() throws IOException {
+        return RevivedAccess.lines(namedLogs().access());
+    }
+
     /// Describes how much of the log the node has, for comparison with the other surviving nodes.
     public String comparison() throws IOException {
         requireJRaft();

@@ -55,6 +55,7 @@ final class RecoverTest {
                 .isEqualTo(
                         "node 'c' is the only voter of cluster 'proglog-2' (formerly"
                                 + " 'proglog'), with the records [0, 50)");
+        assertThat(files.access()).contains("  user shop", "  rule shop * inspect");
         agents.settings("c").put(Setting.CLUSTER_ID, "proglog-2");
         Agent alone = agents.start("c");
 

@@ -69,6 +69,7 @@ public final class RecoverCommand extends SettingsCommand {
             throw new IOException("nothing was changed; confirm with --yes");
         }
         print(restore.recover());
+        restore.access().forEach(this::printError);
         print(
                 "next: start this node with the new cluster-id; empty the data"
                         + " directories of the other nodes, and start them with that id");

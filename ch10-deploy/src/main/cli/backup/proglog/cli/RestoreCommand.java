@@ -64,5 +64,6 @@ public final class RestoreCommand extends SettingsCommand {
     void run(Configuration settings) throws IOException {
         Restore restore = new Restore(AgentConfig.of(settings));
         print(new BackupArgument(file).read(terminal, restore::from));
+        restore.access().forEach(this::printError);
     }
 }

@@ -261,15 +261,14 @@ final class UpCommand extends LocalCommand {
         // The cluster gets its own copy, so that changes to it do not affect the chapters.
         SuppliedAccessList.of(context()).copyTo(directory.accessModel(), directory.accessPolicy());
         if (backup.isPresent()) { // before the plan is saved, so that a failure leaves no cluster
-            out().println(VisibleText.line(restore(new BackupArgument(backup.get()), plan)));
-            out().flush();
+            restore(new BackupArgument(backup.get()), plan);
             WaitNotice.waitFor("the nodes to start");
         }
         directory.write(plan);
     }
 
     // The first node gets the data, and the others copy it when they join.
-    private String restore(BackupArgument from, ClusterPlan plan) throws IOException {
+    private void restore(BackupArgument from, ClusterPlan plan) throws IOException {
         List<LocalNode> all = directory().nodes(plan);
         Optional<TakenPort> taken = TakenPort.findAll(all);
         if (taken.isPresent()) {
@@ -280,7 +279,10 @@ final class UpCommand extends LocalCommand {
         Files.writeString(first.settings(), first.yaml(directory(), all, plan));
         Map<Setting, String> flags = Map.of(Setting.CONFIG_FILE, first.settings().toString());
         Restore restore = new Restore(AgentConfig.of(Configuration.read(flags, Map.of())));
-        return from.read(context().terminal(), restore::from);
+        out().println(VisibleText.line(from.read(context().terminal(), restore::from)));
+        out().flush();
+        restore.access().forEach(line -> err().println(VisibleText.line(line)));
+        err().flush();
     }
 
     private void makeCertificates(Path folder) throws IOException {
