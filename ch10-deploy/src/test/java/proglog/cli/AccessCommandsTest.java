@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,9 +60,51 @@ final class AccessCommandsTest {
             Path backup = folder.resolve("backup");
             succeed(cli, "backup --to " + backup);
             succeed(cli, "down --delete");
-            succeed(cli, "up 1 --restore " + backup);
+            assertThat(succeed(cli, "up 1 --restore " + backup))
+                    .contains(
+                            "user app",
+                            "rule app logs/a:1 produce",
+                            "repeat each later revocation");
             assertThat(succeed(cli, "user list").lines()).containsExactly("app");
             assertThat(succeed(cli, "acl list")).containsPattern("app +logs/a:1 +produce +stored");
+        }
+    }
+
+    @Test
+    void aTeamMovesInAndOutWhileANodeIsSilent(@TempDir Path folder) throws IOException {
+        try (TestCli cli = TestCli.withQuickNodes(folder)) {
+            succeed(cli, "up 3");
+            Path list = Files.writeString(folder.resolve("acls.txt"), KafkaAclListTest.LIST);
+            assertThat(succeed(cli, "acl import " + list)).contains("2 that allow, 1 that deny");
+            assertThat(run(cli, "acl add app * all").exitCode()).isEqualTo(2);
+            succeed(cli, "acl add app logs/*,groups/* all");
+            succeed(cli, "acl add app logs/payroll read --deny --host 10.0.0.8");
+            assertThat(succeed(cli, "user add app"))
+                    .contains("has the stored rule 'app logs/* all' already");
+            assertThat(succeed(cli, "acl check app logs/payroll consume"))
+                    .contains("allowed by the stored rule", "is for another host");
+            Result denied = run(cli, "acl check app logs/payroll consume --host 10.0.0.8");
+            assertThat(denied.exitCode()).isEqualTo(7);
+            assertThat(denied.printed()).contains("'app logs/payroll deny consume from 10.0.0.8'");
+            succeed(cli, "acl remove app groups/* all");
+
+            succeed(cli, "kill 2");
+            for (String command : List.of("acl remove app --all", "user delete app")) {
+                Background.until(() ->
+                        run(cli, "acl list")
+                                .printed()
+                                .lines()
+                                .noneMatch(line -> line.contains("stale")));
+                Result revoked = run(cli, command);
+                assertThat(revoked.exitCode()).as(revoked.printed()).isEqualTo(3);
+                assertThat(revoked.printed()).contains("have not confirmed it: node-2.");
+                assertThat(run(cli, command).printed()).contains("may use older ones: node-2");
+            }
+            succeed(cli, "start 2");
+            assertThat(succeed(cli, "acl list"))
+                    .doesNotContain("have not confirmed")
+                    .containsPattern("app +logs/payroll +deny consume from 10.0.0.8 +stored")
+                    .doesNotContainPattern("app +(logs/\\*|groups/)");
         }
     }
 }

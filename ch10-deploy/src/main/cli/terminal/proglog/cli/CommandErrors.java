@@ -30,6 +30,7 @@ import proglog.grpc.WaitNotice;
 /// | 4 | not permitted |
 /// | 5 | the log does not have that offset |
 /// | 6 | the log is corrupt |
+/// | 7 | no failure: `acl check` has found that the ACL denies a request |
 final class CommandErrors implements IExecutionExceptionHandler, IParameterExceptionHandler {
 
     // gRPC's words, which give the time of the last attempt only, and internal details.

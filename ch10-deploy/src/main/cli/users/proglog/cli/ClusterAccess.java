@@ -20,8 +20,12 @@ import proglog.named.v1.AccessChanged;
 import proglog.named.v1.AccessGrpc;
 import proglog.named.v1.ChangeRulesRequest;
 import proglog.named.v1.ChangeUserRequest;
+import proglog.named.v1.CheckAccessRequest;
+import proglog.named.v1.CheckAccessResponse;
+import proglog.named.v1.ImportRulesRequest;
 import proglog.named.v1.ListAccessRequest;
 import proglog.named.v1.ListAccessResponse;
+import proglog.named.v1.RuleLine;
 import proglog.security.Authorizer;
 
 /// The users and rules of the cluster that a command addresses. Not thread-safe.
@@ -59,11 +63,23 @@ final class ClusterAccess implements AutoCloseable {
     }
 
     ListAccessResponse list() {
+        return list(ListAccessRequest.getDefaultInstance());
+    }
+
+    private ListAccessResponse list(ListAccessRequest request) {
+        return read(stub -> stub.listAccess(request));
+    }
+
+    CheckAccessResponse check(RuleLine request) {
+        return read(stub ->
+                stub.checkAccess(CheckAccessRequest.newBuilder().setRequest(request).build()));
+    }
+
+    private <T> T read(Function<AccessGrpc.AccessBlockingStub, T> call) {
         Deadline end = Deadline.after(PATIENCE);
         while (true) {
             try {
-                return calls.withDeadlineAfter(CALL)
-                        .listAccess(ListAccessRequest.getDefaultInstance());
+                return call.apply(calls.withDeadlineAfter(CALL));
             } catch (StatusRuntimeException failure) {
                 if (failure.getStatus().getCode() != Status.Code.UNAVAILABLE || !end.pause(PAUSE)) {
                     throw explained(failure);
@@ -72,9 +88,15 @@ final class ClusterAccess implements AutoCloseable {
         }
     }
 
-    /// Like [#list], and tells the user if the result may be stale.
+    /// Like [#list], and tells the user if the result may be stale, or some node may not use it.
     ListAccessResponse listToShow() {
-        ListAccessResponse all = list();
+        ListAccessResponse all = list(ListAccessRequest.newBuilder().setAsksAllNodes(true).build());
+        if (all.getLaggingNodesCount() > 0) {
+            note(
+                    "these nodes have not confirmed the stored users and rules, and may use older"
+                            + " ones: "
+                            + String.join(", ", all.getLaggingNodesList()));
+        }
         if (all.getIsStale()) {
             note("no majority of the nodes has confirmed this list, so it may be stale");
         }
@@ -89,6 +111,22 @@ final class ClusterAccess implements AutoCloseable {
     /// Returns whether anything has changed.
     boolean change(ChangeRulesRequest request) {
         return change(stub -> stub.changeRules(request));
+    }
+
+    /// Returns whether anything has changed.
+    boolean change(ImportRulesRequest request) {
+        return change(stub -> stub.importRules(request));
+    }
+
+    /// Runs `removal`. If there is nothing to remove, an earlier removal may still not have reached
+    /// every node, and the user is told so.
+    void removing(Runnable removal) {
+        try {
+            removal.run();
+        } catch (IllegalArgumentException absent) {
+            var _ = listToShow();
+            throw absent;
+        }
     }
 
     private boolean change(Function<AccessGrpc.AccessBlockingStub, AccessChanged> call) {
@@ -106,7 +144,7 @@ final class ClusterAccess implements AutoCloseable {
         List.copyOf(changed.getWarningsList()).forEach(warning -> note("warning: " + warning));
         if (changed.getLaggingNodesCount() > 0) {
             throw new OutcomeUnknownException(
-                    "%s has stored the change, but these nodes do not use it yet: %s"
+                    "%s has stored the change, but these nodes have not confirmed it: %s. A node that is cut off keeps the old users and rules: stop it or reconnect it; a stopped node loads the change when it starts. proglog acl list names such nodes until they have it"
                             .formatted(name, String.join(", ", changed.getLaggingNodesList())));
         }
         return changed.getHasChanged();
@@ -125,7 +163,7 @@ final class ClusterAccess implements AutoCloseable {
         RuntimeException known = Failures.of(failure);
         if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
             return new LogUnavailableException(
-                    "%s cannot store users and rules: upgrade all its nodes, or edit their files"
+                    "%s has nodes of a version that cannot do this: upgrade all its nodes, or edit their files"
                             .formatted(name));
         }
         return failure.getStatus().getCode() == Status.Code.PERMISSION_DENIED
@@ -136,7 +174,7 @@ final class ClusterAccess implements AutoCloseable {
                 : known;
     }
 
-    private void note(String text) {
+    void note(String text) {
         WaitNotice.end();
         err.println("proglog: " + VisibleText.line(text));
         err.flush();

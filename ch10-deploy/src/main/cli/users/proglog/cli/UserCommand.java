@@ -2,16 +2,20 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import proglog.StandardOutput;
+import proglog.VisibleText;
 import proglog.grpc.WaitNotice;
 import proglog.kafka.UsersFile;
 import proglog.named.v1.ChangeUserRequest.Step;
 import proglog.named.v1.ListAccessResponse;
+import proglog.named.v1.RuleLine;
 
 /// `proglog user`: manages the users who log in on Kafka's port with a password.
 @Command(
@@ -21,14 +25,14 @@ import proglog.named.v1.ListAccessResponse;
         description =
                 "Manages the users who log in on Kafka's port with SASL. A user's name is the"
                     + " principal in the ACL. The cluster stores the users, and a change returns"
-                    + " when its running nodes use it. With --file, or while the local cluster is"
+                    + " when every node uses it. With --file, or while the local cluster is"
                     + " stopped, the commands act on a users file.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:the cluster is unavailable, or the file is invalid or cannot be written",
             "2:wrong usage, an invalid name or password, no such user, or the user exists",
-            "3:the change may be stored, or a running node does not use it yet",
+            "3:the change may be stored, or a node has not confirmed it",
             "4:not permitted"
         },
         footerHeading = "%nExamples:%n",
@@ -72,6 +76,7 @@ final class UserCommand {
             }
             var _ = send(cluster, Step.STEP_ADD, password());
             out().printf("added the user %s to %s%n", name(), cluster.name());
+            printEarlierRules(cluster);
             advice().printForCluster(serverOptions(), out());
         }
 
@@ -92,6 +97,21 @@ final class UserCommand {
                                 "only %s can read the file; if a node runs as another user, chown"
                                         + " it%n",
                                 Files.getOwner(file.stored().path()).getName());
+            }
+        }
+
+        // They may be those of a deleted user.
+        private void printEarlierRules(ClusterAccess cluster) {
+            for (RuleLine rule : cluster.list().getRulesList()) {
+                if (rule.getPrincipal().equals(name())) {
+                    out().println(
+                                    VisibleText.line(
+                                            "it has the stored rule '%s %s %s' already"
+                                                    .formatted(
+                                                            name(),
+                                                            rule.getObject(),
+                                                            rule.getAction())));
+                }
             }
         }
 
@@ -214,7 +234,8 @@ final class UserCommand {
         @Override
         void inCluster(ClusterAccess cluster, Optional<ListAccessResponse.User> user)
                 throws IOException {
-            boolean isStored = require(cluster, user).getIsStored();
+            cluster.removing(() -> require(cluster, user));
+            boolean isStored = user.orElseThrow().getIsStored();
             boolean isInLocalFile = isLocal() && file().hasUser();
             if (isInLocalFile) {
                 inFile(file());
@@ -235,15 +256,18 @@ final class UserCommand {
         private void report(String place) {
             out().printf(
                             "deleted the user %s from %s; the ACL's rules for that name still apply"
-                                    + " to a certificate or a new user%n",
-                            name(), place);
+                                    + " to a certificate or a new user, until: ./proglog acl remove"
+                                    + " %1$s --all%3$s%n",
+                            name(), place, serverOptions());
         }
     }
 
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Prints the names of the users, one on each line.")
+            description =
+                    "Prints the names of the users, one on each line. Standard error names those"
+                            + " that have more than one password, or not both SCRAM mechanisms.")
     private static final class ListAll extends UsersCommand {
 
         ListAll(CommandContext context) {
@@ -266,15 +290,30 @@ final class UserCommand {
             return ExitCode.OK;
         }
 
+        private static List<String> passwords(ListAccessResponse.User user) {
+            List<String> notes = new ArrayList<>();
+            if (user.getHasOldPassword()) {
+                notes.add("also has an old password, until user retire");
+            }
+            if (user.getMechanismsCount() == 1) {
+                notes.add("logs in only with %s and PLAIN".formatted(user.getMechanisms(0)));
+            }
+            if (user.getMayHaveSeveralPasswords()) {
+                notes.add(
+                        "may have two passwords, because %s were set one by one; PLAIN accepts both, and user passwd leaves one"
+                                .formatted(String.join(" and ", user.getMechanismsList())));
+            }
+            return notes;
+        }
+
         private void print(ListAccessResponse all) throws IOException {
             WaitNotice.end();
             for (ListAccessResponse.User user : all.getUsersList()) {
                 out().println(user.getName());
-                if (user.getHasOldPassword()) {
-                    err().printf(
-                                    "proglog: %s also has an old password, until user retire%n",
-                                    user.getName());
-                }
+                out().flush();
+                passwords(user)
+                        .forEach(note -> err().printf("proglog: %s %s%n", user.getName(), note));
+                err().flush();
             }
             if (isLocal()
                     && !onDisk().hasContents()
