@@ -40,7 +40,7 @@ ENV PROGLOG_CONTAINER=true
 USER 10001:10001
 # the directory of proglog.yaml
 WORKDIR /opt/proglog
-# clients, gossip, Raft, admin, probes; Kafka's clients of `dev`
+# clients, gossip, Raft, admin, probes; Kafka's clients, of `dev` or of a listener
 EXPOSE 8400 8401 8402 8403 8404 9092
 VOLUME /var/lib/proglog
 STOPSIGNAL SIGTERM

@@ -1,4 +1,4 @@
-# Adds a port for Kafka's clients on this machine to the nodes of compose.yaml:
+# Adds a port with TLS for Kafka's clients on this machine to the nodes of compose.yaml:
 #   docker compose -f ch10-deploy/compose.yaml -f ch10-deploy/compose.kafka.yaml up -d --wait
 services:
   node-0:

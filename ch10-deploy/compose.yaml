@@ -3,6 +3,8 @@
 #   chmod a+r ch10-deploy/certs/{server,peer}-key.pem      (the nodes run as another user)
 #   docker compose -f ch10-deploy/compose.yaml up -d --wait
 # docker-compose 1.29 works, too, but without --wait.
+# With PROGLOG_KAFKA_LISTENERS=PLAINTEXT://:9092, Kafka's clients in other containers of this network use proglog:9092,
+# without TLS. That port is not published.
 x-node: &node
   image: ${PROGLOG_IMAGE:-proglog:0.1.0-SNAPSHOT}
   pull_policy: never
@@ -14,6 +16,9 @@ x-node: &node
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 15s
   mem_limit: 1g # the default of max-log-copies follows from it
+  networks:
+    default:
+      aliases: [proglog]
 
 services:
   node-0:
@@ -22,6 +27,7 @@ services:
     environment:
       PROGLOG_NODE_NAME: node-0
       PROGLOG_ADVERTISE_ADDR: node-0
+      PROGLOG_KAFKA_LISTENERS: ${PROGLOG_KAFKA_LISTENERS:-}
       PROGLOG_START_JOIN_ADDRS: node-1:8401,node-2:8401
       # Set to false once the cluster runs: a node that lost its volume must not start another one.
       PROGLOG_BOOTSTRAP: ${PROGLOG_BOOTSTRAP:-true}
@@ -36,6 +42,7 @@ services:
     environment:
       PROGLOG_NODE_NAME: node-1
       PROGLOG_ADVERTISE_ADDR: node-1
+      PROGLOG_KAFKA_LISTENERS: ${PROGLOG_KAFKA_LISTENERS:-}
       PROGLOG_START_JOIN_ADDRS: node-0:8401,node-2:8401
     ports:
       - "127.0.0.1:${PROGLOG_PORT_1:-8410}:8400"
@@ -48,6 +55,7 @@ services:
     environment:
       PROGLOG_NODE_NAME: node-2
       PROGLOG_ADVERTISE_ADDR: node-2
+      PROGLOG_KAFKA_LISTENERS: ${PROGLOG_KAFKA_LISTENERS:-}
       PROGLOG_START_JOIN_ADDRS: node-0:8401,node-1:8401
     ports:
       - "127.0.0.1:${PROGLOG_PORT_2:-8420}:8400"

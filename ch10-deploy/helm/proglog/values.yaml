@@ -65,10 +65,18 @@ perPodService:
   loadBalancerSourceRanges: []
   externalTrafficPolicy: Local
 
-# A port for Kafka's clients, on the Services above. Nodes advertise the host that they advertise to other clients.
 kafka:
+  # A port with TLS for Kafka's clients, on the Services above. Nodes advertise the host that they advertise to other
+  # clients.
   enabled: false
   port: 9092
+  # A listener without TLS, which only Services of the type ClusterIP have, and never those of perPodService. If it has
+  # the same port as TLS, TLS has the next port inside the cluster, and keeps its port outside.
+  plain:
+    enabled: false
+    port: 9092
+    # PLAINTEXT: every client is User:ANONYMOUS, under the ACL. SASL_PLAINTEXT: clients log in with a password.
+    protocol: PLAINTEXT
   # A Secret with the key users.scram, as written by `proglog user add`. Its users may log in with a password.
   usersSecretName: ""
 
@@ -123,6 +131,8 @@ networkPolicy:
   enabled: true
   # Peers, as in a NetworkPolicy, that may connect as clients. Empty allows all. Clients always authenticate.
   clients: []
+  # Peers that may connect to kafka.plain. Empty allows the clients above or, if that is empty too, all pods of the cluster.
+  plainClients: []
   # Peers that may read metrics and health. Empty allows all peers in the cluster's network.
   monitoring: []
 

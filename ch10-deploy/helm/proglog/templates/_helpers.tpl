@@ -101,11 +101,18 @@ raft-port: 8402
 admin-port: 8403
 admin-open: true
 {{- if .kafka.enabled }}
-kafka-port: {{ int .kafka.port }}
+kafka-port: {{ include "proglog.tlsPort" $root }}
+{{- if and .perPodService.enabled (ne (int (include "proglog.tlsPort" $root)) (int .kafka.port)) }}
+advertise-kafka-addr: {{ $name }}.{{ .perPodService.domain }}:{{ int .kafka.port }}
+{{- end }}
+{{- end }}
+{{- with include "proglog.plainPort" $root }}
+kafka-listeners: {{ include "proglog.plainProtocol" $root }}://:{{ . }}
+kafka-advertised-listeners: {{ include "proglog.plainProtocol" $root }}://{{ $name }}.{{ $domain }}:{{ . }}
 {{- end }}
 {{- if .kafka.usersSecretName }}
-{{- if not .kafka.enabled }}
-{{- fail "kafka.usersSecretName needs kafka.enabled: passwords are for Kafka's port" }}
+{{- if not (or .kafka.enabled (include "proglog.plainPort" $root)) }}
+{{- fail "kafka.usersSecretName needs kafka.enabled or kafka.plain.enabled: passwords are for Kafka's clients" }}
 {{- end }}
 users-file: /etc/proglog/users/users.scram
 {{- end }}
@@ -143,7 +150,49 @@ acl-policy-file: {{ ternary "/etc/proglog/acl/policy.csv" "/opt/proglog/acl/poli
 {{- end }}
 {{- end }}
 
-{{- define "proglog.kafkaPort" -}}
+{{/* The port of the listener without TLS; empty without one. The values of an earlier release do not have kafka.plain. */}}
+{{- define "proglog.plainPort" -}}
+{{- if (.Values.kafka.plain).enabled }}{{ int (default 9092 .Values.kafka.plain.port) }}{{ end }}
+{{- end }}
+
+{{- define "proglog.plainProtocol" -}}
+{{- default "PLAINTEXT" (.Values.kafka.plain).protocol }}
+{{- end }}
+
+{{/* The port on which a pod serves Kafka's clients with TLS. */}}
+{{- define "proglog.tlsPort" -}}
+{{- $port := int .Values.kafka.port }}
+{{- if eq $port (int (include "proglog.plainPort" .)) }}{{ add1 $port }}{{ else }}{{ $port }}{{ end }}
+{{- end }}
+
+{{/* Without perPodService all clients with TLS are inside the cluster, and an upgrade must not take their port unasked. */}}
+{{- define "proglog.requireTlsPortKept" -}}
+{{- $port := int .Values.kafka.port }}
+{{- if and .Values.kafka.enabled (not .Values.perPodService.enabled) (ne $port (int (include "proglog.tlsPort" .))) }}
+{{- range dig "spec" "ports" list (lookup "v1" "Service" .Release.Namespace (include "proglog.nodes" .)) }}
+{{- if and (eq .name "kafka") (eq (int .port) $port) }}
+{{- fail (printf "Kafka's clients use the port %d with TLS now: move them with kafka.port=%d, or choose another kafka.plain.port" $port (add1 $port)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Kafka's ports on a Service that only the cluster reaches. */}}
+{{- define "proglog.kafkaPortsInside" -}}
+{{- if .Values.kafka.enabled }}
+    - name: kafka
+      port: {{ include "proglog.tlsPort" . }}
+      targetPort: kafka
+{{- end }}
+{{- with include "proglog.plainPort" . }}
+    - name: kafka-plain
+      port: {{ . }}
+      targetPort: kafka-plain
+{{- end }}
+{{- end }}
+
+{{/* Those on a Service for clients outside, which never has a port without TLS. */}}
+{{- define "proglog.kafkaPortsOutside" -}}
 {{- if .Values.kafka.enabled }}
     - name: kafka
       port: {{ int .Values.kafka.port }}

@@ -24,6 +24,17 @@ spec:
               {{- include "proglog.selector" $ | nindent 14 }}
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- if include "proglog.plainPort" . }}
+    # Kafka's clients without TLS, never from everywhere
+    - ports:
+        - port: kafka-plain
+      from:
+        {{- with default .Values.networkPolicy.clients .Values.networkPolicy.plainClients }}
+        {{- toYaml . | nindent 8 }}
+        {{- else }}
+        - namespaceSelector: {}
+        {{- end }}
+    {{- end }}
     # gossip and Raft, between nodes only
     - ports:
         - port: gossip

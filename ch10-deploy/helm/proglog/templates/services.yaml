@@ -25,7 +25,7 @@ spec:
     - name: admin
       port: 8403
       targetPort: admin
-    {{- include "proglog.kafkaPort" $ }}
+    {{- include "proglog.kafkaPortsInside" $ }}
 ---
 # For clients in the cluster: leads to any ready node.
 apiVersion: v1
@@ -47,7 +47,7 @@ spec:
     - name: rpc
       port: {{ .Values.service.port }}
       targetPort: rpc
-    {{- include "proglog.kafkaPort" $ }}
+    {{- include (ternary "proglog.kafkaPortsInside" "proglog.kafkaPortsOutside" (eq .Values.service.type "ClusterIP")) $ }}
 {{- if .Values.perPodService.enabled }}
 {{- range $ordinal := until (int .Values.replicaCount) }}
 ---
@@ -87,6 +87,6 @@ spec:
     - name: rpc
       port: {{ $.Values.perPodService.port }}
       targetPort: rpc
-    {{- include "proglog.kafkaPort" $ }}
+    {{- include "proglog.kafkaPortsOutside" $ }}
 {{- end }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{- if .Release.IsUpgrade }}{{ include "proglog.requireMajority" . }}{{ end -}}
+{{- if .Release.IsUpgrade }}{{ include "proglog.requireMajority" . }}{{ include "proglog.requireTlsPortKept" . }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -85,7 +85,11 @@ spec:
               containerPort: 8403
             {{- if .Values.kafka.enabled }}
             - name: kafka
-              containerPort: {{ int .Values.kafka.port }}
+              containerPort: {{ include "proglog.tlsPort" . }}
+            {{- end }}
+            {{- with include "proglog.plainPort" . }}
+            - name: kafka-plain
+              containerPort: {{ . }}
             {{- end }}
             {{- if eq .Values.probes.kind "grpc" }}
             - name: probe

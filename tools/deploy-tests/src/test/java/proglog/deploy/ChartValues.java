@@ -13,7 +13,7 @@ enum ChartValues {
             certificates: {certManager: {enabled: true, issuerRef: {name: ours}}}
             acl: {model: "a model", policy: "p, root, *, consume"}
             networkPolicy: {clients: [{namespaceSelector: {}}], monitoring: [{ipBlock: {cidr: 10.0.0.0/8}}]}
-            kafka: {enabled: true, usersSecretName: proglog-users}
+            kafka: {enabled: true, plain: {enabled: true}, usersSecretName: proglog-users}
             config: {election-timeout: 2s}
             imagePullSecrets: [{name: registry}]
             extraEnv: [{name: PROGLOG_OTLP_ENDPOINT, value: "http://collector:4318"}]
@@ -29,6 +29,7 @@ enum ChartValues {
             """
             replicaCount: "5"
             service: {port: "8400"}
+            kafka: {enabled: true, port: "9092", plain: {enabled: true, port: "9092"}}
             persistence: {size: 107374182400}
             resources: {requests: {cpu: 2, memory: 4294967296}, limits: {cpu: 2.5, memory: 4Gi}}
             probes: {startup: {failureThreshold: "9"}}

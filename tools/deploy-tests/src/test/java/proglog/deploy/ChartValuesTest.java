@@ -48,6 +48,7 @@ final class ChartValuesTest {
                 "extraEnv: [{name: A, value: 1}] | extraEnv",
                 "terminationGracePeriodSeconds: 3 | terminationGracePeriodSeconds",
                 "kafka: {usersSecretName: users} | kafka.enabled",
+                "kafka: {plain: {enabled: true, protocol: SSL}} | protocol",
             })
     void refuses(String mistake, String named) {
         Chart chart = Chart.in(scratch).with(mistake);
@@ -68,7 +69,7 @@ final class ChartValuesTest {
                                                 Chart.in(scratch)
                                                         .with(
                                                                 "kafka: {enabled: true,"
-                                                                        + " usersSecretName: u}")
+                                                                        + " usersSecretName: u, plain: {enabled: true}}")
                                                         .render(),
                                                 "proglog-0.yaml"))
                                 .propertyNames());
@@ -81,6 +82,7 @@ final class ChartValuesTest {
                                 .filter(setting -> setting != Setting.ADVERTISE_RPC_ADDR)
                                 .filter(setting -> setting != Setting.ADVERTISE_KAFKA_ADDR)
                                 .filter(setting -> setting != Setting.KAFKA_PLAINTEXT)
+                                .filter(setting -> setting != Setting.KAFKA_PROTOCOL_MAP)
                                 .filter(setting -> setting != Setting.ZONE)
                                 .filter(setting -> setting != Setting.SERVICE_ACCOUNT_DIR)
                                 .map(Setting::key)
