@@ -15,6 +15,7 @@ import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Setting;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The chart's listener without TLS: who is told what, and who can reach it.
 final class ChartListenersTest {
@@ -35,9 +36,15 @@ final class ChartListenersTest {
     private List<String> listeners(ChartReferences chart) throws IOException {
         String settings = chart.all("ConfigMap").getFirst().at("/data/proglog-1.yaml").asString();
         Path file = Files.writeString(scratch.resolve("node.yaml"), settings);
-        return AgentConfig.of(Configuration.read(Map.of(Setting.CONFIG_FILE, file.toString()), Map.of()))
-                .kafka().orElseThrow().listeners().stream()
-                .map(one -> "%s %s %s".formatted(one.protocol(), one.bind().getPort(), one.advertised()))
+        return AgentConfig.of(
+                        Configuration.read(Map.of(Setting.CONFIG_FILE, file.toString()), Map.of()))
+                .kafka()
+                .orElseThrow()
+                .listeners()
+                .stream()
+                .map(one ->
+                        "%s %s %s"
+                                .formatted(one.protocol(), one.bind().getPort(), one.advertised()))
                 .toList();
     }
 
@@ -60,10 +67,13 @@ final class ChartListenersTest {
 
     @Test
     void clientsOutsideKeepTheirPortAndGetNoneWithoutTls() throws IOException {
-        ChartReferences chart = render(PLAIN, TLS, "perPodService: {enabled: true, domain: example.com}");
+        ChartReferences chart =
+                render(PLAIN, TLS, "perPodService: {enabled: true, domain: example.com}");
 
         assertThat(listeners(chart))
-                .containsExactly("SSL_OR_SASL_SSL 9093 proglog-1.example.com:9092", "PLAINTEXT 9092 " + POD + ":9092");
+                .containsExactly(
+                        "SSL_OR_SASL_SSL 9093 proglog-1.example.com:9092",
+                        "PLAINTEXT 9092 " + POD + ":9092");
         assertThat(kafkaPorts(chart, "proglog-1")).containsExactly("9092 kafka");
         assertThat(kafkaPorts(chart, "proglog")).containsExactly("9093 kafka", "9092 kafka-plain");
     }
@@ -71,17 +81,30 @@ final class ChartListenersTest {
     @Test
     void aLoadBalancerNeverHasIt() throws IOException {
         ChartReferences chart =
-                render(TLS, "{kafka: {plain: {enabled: true, port: 9094, protocol: SASL_PLAINTEXT}}, service: {type: LoadBalancer}}");
+                render(
+                        TLS,
+                        "{kafka: {plain: {enabled: true, port: 9094, protocol: SASL_PLAINTEXT}},"
+                                + " service: {type: LoadBalancer}}");
 
         assertThat(listeners(chart))
-                .containsExactly("SSL_OR_SASL_SSL 9092 " + POD + ":9092", "SASL_PLAINTEXT 9094 " + POD + ":9094");
+                .containsExactly(
+                        "SSL_OR_SASL_SSL 9092 " + POD + ":9092",
+                        "SASL_PLAINTEXT 9094 " + POD + ":9094");
         assertThat(kafkaPorts(chart, "proglog")).containsExactly("9092 kafka");
-        assertThat(kafkaPorts(chart, "proglog-nodes")).containsExactly("9092 kafka", "9094 kafka-plain");
+        assertThat(kafkaPorts(chart, "proglog-nodes"))
+                .containsExactly("9092 kafka", "9094 kafka-plain");
     }
 
     @Test
     void theValuesOfAnEarlierReleaseOpenNothingWithoutTls() throws IOException {
-        ChartReferences chart = render(TLS, "{kafka: {plain: null}, networkPolicy: {plainClients: null}}");
+        Chart reused = Chart.in(scratch).with(TLS);
+        Path file = reused.directory().resolve("values.yaml");
+        ObjectNode values = Yaml.read(file);
+        values.withObjectProperty("kafka").remove("plain");
+        values.withObjectProperty("networkPolicy").remove("plainClients");
+        Yaml.write(file, values);
+
+        ChartReferences chart = new ChartReferences(reused.render(), Map.of());
 
         assertThat(listeners(chart)).containsExactly("SSL_OR_SASL_SSL 9092 " + POD + ":9092");
         assertThat(kafkaPorts(chart, "proglog")).containsExactly("9092 kafka");
@@ -93,14 +116,20 @@ final class ChartListenersTest {
             value = {
                 "{} | namespaceSelector",
                 "{clients: [{ipBlock: {cidr: 10.0.0.0/8}}]} | ipBlock",
-                "{clients: [{namespaceSelector: {}}], plainClients: [{podSelector: {}}]} | podSelector"
+                "{clients: [{namespaceSelector: {}}], plainClients: [{podSelector: {}}]} |"
+                        + " podSelector"
             })
     void theNetworkPolicyAlwaysNamesItsPeers(String policy, String peer) {
-        JsonNode rules = render(PLAIN, "networkPolicy: " + policy).all("NetworkPolicy").getFirst().at("/spec/ingress");
+        JsonNode rules =
+                render(PLAIN, "networkPolicy: " + policy)
+                        .all("NetworkPolicy")
+                        .getFirst()
+                        .at("/spec/ingress");
 
         assertThat(
                         ChartReferences.items(rules)
-                                .filter(rule -> rule.path("ports").toString().contains("kafka-plain"))
+                                .filter(rule ->
+                                        rule.path("ports").toString().contains("kafka-plain"))
                                 .flatMap(rule -> ChartReferences.items(rule.path("from")))
                                 .flatMap(one -> one.propertyNames().stream()))
                 .containsExactly(peer);

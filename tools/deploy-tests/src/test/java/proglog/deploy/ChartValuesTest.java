@@ -69,7 +69,8 @@ final class ChartValuesTest {
                                                 Chart.in(scratch)
                                                         .with(
                                                                 "kafka: {enabled: true,"
-                                                                        + " usersSecretName: u, plain: {enabled: true}}")
+                                                                    + " usersSecretName: u, plain:"
+                                                                    + " {enabled: true}}")
                                                         .render(),
                                                 "proglog-0.yaml"))
                                 .propertyNames());

@@ -42,6 +42,7 @@ record Compose(List<String> command, Map<String, String> environment, List<Integ
         environment.put("PROGLOG_IMAGE", ProglogImage.name());
         environment.put("PROGLOG_CERTS", certificates.readable().toString());
         environment.put("COMPOSE_PROJECT_NAME", "proglog" + ports.getFirst());
+        environment.put("PROGLOG_KAFKA_LISTENERS", "PLAINTEXT://:9092");
         for (int node = 0; node < ports.size(); node++) {
             environment.put("PROGLOG_PORT_" + node, ports.get(node).toString());
             environment.put("PROGLOG_KAFKA_PORT_" + node, kafkaPorts.get(node).toString());
@@ -61,6 +62,11 @@ record Compose(List<String> command, Map<String, String> environment, List<Integ
     /// Runs a Compose command, which must succeed.
     String run(String... words) {
         return Program.run(with(command, words), environment);
+    }
+
+    /// The name of the nodes' network.
+    String network() {
+        return environment.get("COMPOSE_PROJECT_NAME") + "_default";
     }
 
     /// The endpoints of the nodes.

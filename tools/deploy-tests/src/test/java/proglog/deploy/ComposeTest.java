@@ -14,6 +14,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +58,8 @@ final class ComposeTest {
             List<NodeEndpoint> endpoints = compose.endpoints(root);
             awaitWhole(compose, endpoints);
             produceWithKafkasClient(ports.get(3), scratch.resolve("certs"));
+            assertThat(RoundTrip.inContainer(compose.network(), "proglog:9092", "ink"))
+                    .contains("[ink]");
             try (SteadyProducer steadyProducer = SteadyProducer.start(() -> endpoints)) {
                 steadyProducer.awaitMore(SOME);
 
@@ -67,7 +76,8 @@ final class ComposeTest {
         }
     }
 
-    // To every node, and with the codecs whose libraries a node must unpack first.
+    // To every node, and with the codecs whose libraries a node must unpack first. It also
+    // prepares the cluster for a client without TLS.
     private static void produceWithKafkasClient(int port, Path certificates) throws Exception {
         TlsFiles root = TlsFiles.in(certificates, "root");
         Map<String, Object> settings = new HashMap<>();
@@ -79,7 +89,18 @@ final class ComposeTest {
         settings.put("ssl.keystore.certificate.chain", Files.readString(root.certificate()));
         settings.put("ssl.keystore.key", Files.readString(root.key()));
         try (Admin admin = Admin.create(settings)) {
-            admin.createTopics(List.of(new NewTopic("orders", 3, (short) 3))).all().get();
+            admin.createTopics(
+                            List.of(
+                                    new NewTopic("codecs", 3, (short) 3),
+                                    new NewTopic("orders", 3, (short) 3)))
+                    .all()
+                    .get();
+            admin.createAcls(
+                            List.of(
+                                    toAnonymous(ResourceType.TOPIC),
+                                    toAnonymous(ResourceType.GROUP)))
+                    .all()
+                    .get();
         }
         List<String> codecs = List.of("zstd", "snappy", "lz4");
         for (int partition = 0; partition < codecs.size(); partition++) {
@@ -89,12 +110,19 @@ final class ComposeTest {
                 assertThat(
                                 producer.send(
                                                 new ProducerRecord<>(
-                                                        "orders", partition, null, "pen"))
+                                                        "codecs", partition, null, "pen"))
                                         .get()
                                         .offset())
                         .isZero();
             }
         }
+    }
+
+    private static AclBinding toAnonymous(ResourceType type) {
+        return new AclBinding(
+                new ResourcePattern(type, "*", PatternType.LITERAL),
+                new AccessControlEntry(
+                        "User:ANONYMOUS", "*", AclOperation.ALL, AclPermissionType.ALLOW));
     }
 
     private static void awaitWhole(Compose compose, List<NodeEndpoint> endpoints) {

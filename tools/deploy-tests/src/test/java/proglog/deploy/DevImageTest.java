@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,8 @@ final class DevImageTest {
             kafka.start();
 
             assertThat(RoundTrip.run(kafka.getBootstrapServers(), "pen")).containsExactly("pen");
-            assertThat(inContainer(network.getId(), "kafka:19092", "ink")).contains("[pen, ink]");
+            assertThat(RoundTrip.inContainer(network.getId(), "kafka:19092", "ink"))
+                    .contains("[pen, ink]");
             assertThat(kafka.getLogs()).contains("every client that reaches it may do everything");
         }
     }
@@ -59,7 +59,7 @@ final class DevImageTest {
             compose.run("up", "-d");
 
             assertThat(RoundTrip.run("localhost:" + port, "pen")).containsExactly("pen");
-            assertThat(inContainer("dev" + port + "_default", "kafka:" + port, "ink"))
+            assertThat(RoundTrip.inContainer("dev" + port + "_default", "kafka:" + port, "ink"))
                     .contains("[pen, ink]");
             URI topics = URI.create("http://127.0.0.1:" + ports.get(2) + "/console/topics");
             try (var page = topics.toURL().openStream()) {
@@ -71,27 +71,5 @@ final class DevImageTest {
                     List.of("docker", "inspect", "-f", "{{.State.Health.Status}}", container);
             Waiting.until("healthy").until(() -> Program.run(health).strip().equals("healthy"));
         }
-    }
-
-    // The image has Java and Kafka's client, so no other image is needed.
-    private static String inContainer(String network, String address, String value) {
-        return Program.run(
-                List.of(
-                        "docker",
-                        "run",
-                        "--rm",
-                        "--no-healthcheck",
-                        "--user=0",
-                        "--network=" + network,
-                        "--volume=" + Path.of("target/test-classes").toAbsolutePath() + ":/test:ro",
-                        "--env=PROGLOG_LOG_LEVEL=ERROR",
-                        "--entrypoint=java",
-                        ProglogImage.name(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        "/test:/opt/proglog/lib/ch10-deploy.jar:/opt/proglog/lib/*",
-                        RoundTrip.class.getName(),
-                        address,
-                        value));
     }
 }

@@ -323,6 +323,31 @@ final class KubernetesTest {
         awaitVoters(3);
     }
 
+    /// The command is that of `docs/kafka.md`. This comes before the tests that turn TLS on.
+    @Test
+    @Order(3)
+    void aClientThatKnowsOnlyTheServiceNeedsNoTls() throws IOException {
+        release.upgrade("kafka.plain.enabled=true");
+        release.awaitReady(3);
+        proglog("topic create orders --partitions 3");
+        assertThat(RoundTrip.inPod(kubernetes, "proglog:9092", "pen"))
+                .contains("AuthorizationException");
+
+        proglog(
+                DocumentedCommands.in("docs/kafka.md", "acl add ANONYMOUS")
+                        .replace("./proglog", "")
+                        .strip());
+
+        assertThat(RoundTrip.inPod(kubernetes, "proglog:9092", "ink")).contains("[ink]");
+        assertThat(proglog("servers"))
+                .contains("without encryption on PLAINTEXT://proglog-2." + DOMAIN + ":9092");
+        proglog("topic delete orders --yes");
+
+        release.upgrade("kafka.plain.enabled=false", "kafka.enabled=true");
+        assertThat(release.tryToUpgrade("kafka.plain.enabled=true").said())
+                .contains("use the port 9092 with TLS now");
+    }
+
     private String logIn(List<Pod> pods, String password) throws IOException {
         return PasswordClient.run(addresses(pods), certificates.directory(), "billing", password);
     }
