@@ -49,7 +49,11 @@ record Listener(
     /// The line for the server log, which says who the clients are if nothing is encrypted.
     String description() {
         String where = "listening for Kafka's clients on " + HostPort.of(bind);
-        String named = "%s (listener %s, %s)".formatted(where, name, protocol);
+        String named =
+                where
+                        + " with "
+                        + protocol
+                        + (name.equals(protocol.name()) ? "" : ", as the listener " + name);
         return switch (protocol) {
             case SSL_OR_SASL_SSL -> where;
             case PLAINTEXT_WITHOUT_ACL -> where + ", in plaintext";

@@ -67,7 +67,8 @@ abstract class OneUserCommand extends UsersCommand {
 
     private static boolean servesPasswords(ClusterPlan plan) {
         return plan.servesKafka()
-                && !Boolean.parseBoolean(plan.settings().get(Setting.KAFKA_PLAINTEXT));
+                && (!Boolean.parseBoolean(plan.settings().get(Setting.KAFKA_PLAINTEXT))
+                        || !plan.settings().getOrDefault(Setting.KAFKA_LISTENERS, "").isBlank());
     }
 
     /// The user's name, which may have been given as Kafka spells a principal.
