@@ -85,6 +85,12 @@ const NODE_COLUMNS = [
   numbers('free disk', 'free', (one) => (one.isReached && one.status.disk.total ? size(one.status.disk.free) : '–')),
 ];
 
+/** @type {import('./table.js').Column[]} */
+const LISTENER_COLUMNS = [
+  { name: 'node', cell: (one) => box('', one.node) },
+  { name: 'listener', cell: (one) => box('name', one.listener) },
+];
+
 /**
  * Adds a card with a table to `parent`, and returns what fills the table and the note below it.
  * @type {(parent: HTMLElement, id: string, title: string, more: HTMLElement, columns: import('./table.js').Column[]) => (items: any[], note?: string) => void}
@@ -121,6 +127,8 @@ export function overview({ root, signal }) {
   const fillGroups = panel(panels, 'lagging', 'Lagging groups', link(url(['groups']), 'All groups'), GROUP_COLUMNS.filter(({ name }) => name !== 'topics' && name !== 'partitions'));
   const fillLacking = panel(panels, 'lacking', 'Partitions that lack a replica', make('a'), LACKING_COLUMNS);
   const fillNodes = panel(panels, 'shares', 'Nodes', link(url(['nodes']), 'Elections and settings'), NODE_COLUMNS);
+  /** @type {ReturnType<typeof panel> | undefined} */
+  let fillListeners;
 
   /** @type {Result} */
   let topics = {};
@@ -177,9 +185,15 @@ export function overview({ root, signal }) {
   /** @type {(name: string) => (HTMLElement | string)[]} */
   function marks(name) {
     const note = notes.find((one) => one.node === name);
-    const plain = note?.unencryptedListeners ?? []; // absent on a node of an earlier version
-    const badges = [note?.differences.length && badge('differs', 'warn'), note?.isDraining && badge('draining'), plain.length && badge('unencrypted', 'warn')];
-    return [...badges.filter(Boolean).flatMap((mark) => [' ', mark]), ...plain.map((listener) => box('quiet listener', listener))];
+    const badges = [note?.differences.length && badge('differs', 'warn'), note?.isDraining && badge('draining'), note?.unencryptedListeners?.length && badge('unencrypted', 'warn')];
+    return badges.filter(Boolean).flatMap((mark) => [' ', mark]);
+  }
+
+  /** The card appears with the first such listener. A node of an earlier version names none. @returns {void} */
+  function drawListeners() {
+    const all = notes.flatMap(({ node, unencryptedListeners = [] }) => unencryptedListeners.map((listener) => ({ node, listener })));
+    if (all.length) fillListeners ??= panel(panels, 'unencrypted', 'Kafka listeners without encryption', make('a'), LISTENER_COLUMNS);
+    fillListeners?.(all, all.length ? '' : 'All listeners have TLS.');
   }
 
   /** @returns {void} */
@@ -204,6 +218,7 @@ export function overview({ root, signal }) {
     drawWarnings();
     drawTopics(behind);
     drawGroups();
+    drawListeners();
   }
 
   /** @param {Result} result */
