@@ -1149,6 +1149,13 @@
     </profile>
 
     <profile>
+      <id>kafka-suites</id>
+      <modules>
+        <module>tools/kafka-suites</module>
+      </modules>
+    </profile>
+
+    <profile>
       <!-- Maven's own JVM has the javac that this build needs: it compiles, and google-java-format can use it -->
       <id>modern-jdk</id>
       <activation>
@@ -1238,6 +1245,7 @@
                 <excludeArtifact>torture</excludeArtifact>
                 <excludeArtifact>deploy-tests</excludeArtifact>
                 <excludeArtifact>kafka-tests</excludeArtifact>
+                <excludeArtifact>kafka-suites</excludeArtifact>
                 <excludeArtifact>example-graft</excludeArtifact>
                 <excludeArtifact>example-kv</excludeArtifact>
                 <excludeArtifact>example-one-value</excludeArtifact>
