@@ -70,9 +70,11 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 new MetadataResponseData()
                         .setClusterId(clusterId)
                         .setControllerId(brokers.id(topics.self()));
-        if (request.data().includeClusterAuthorizedOperations()
-                && caller.mayOnCluster(Operation.OPERATION_DESCRIBE)) {
-            response.setClusterAuthorizedOperations(Operations.onCluster(caller));
+        if (request.data().includeClusterAuthorizedOperations()) {
+            response.setClusterAuthorizedOperations(
+                    caller.mayOnCluster(Operation.OPERATION_DESCRIBE)
+                            ? Operations.onCluster(caller)
+                            : 0);
         }
         for (Topics.Broker broker : brokers.listed()) {
             HostPort address = HostPort.parse(broker.address());

@@ -243,9 +243,13 @@ record TopicsApi(Topics topics, int usualPartitions) {
             throw Errors.INVALID_REQUEST.exception("give either the name of a topic or its id");
         }
         if (asked.name() != null) {
-            caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+            if (!caller.sees(asked.name())) { // and so must not learn whether the topic exists
+                caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+            }
             topics.refresh(Deadline.never());
-            return KafkaErrors.partitions(topics, asked.name());
+            List<LogState> named = KafkaErrors.partitions(topics, asked.name());
+            caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+            return named;
         }
         topics.refresh(Deadline.never());
         List<LogState> partitions =

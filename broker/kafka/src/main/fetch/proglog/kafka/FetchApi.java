@@ -73,7 +73,10 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
             }
         }
 
-        void open(Connection connection) {
+        void open(Connection connection, int replicaId) {
+            if (replicaId >= 0) {
+                connection.caller().requireToReplicate();
+            }
             connection.caller().requireOnTopic(entry.topic(), Action.CONSUME);
             Partition led = KafkaErrors.led(topics, entry.topic(), asked.partition());
             partition = Optional.of(OffsetsApi.requireEpoch(led, asked.currentLeaderEpoch()));
@@ -174,7 +177,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
                             var fetch =
                                     new PartitionFetch(
                                             entry, request.version(), readsCommitted, memory);
-                            fetch.attempt(() -> fetch.open(connection));
+                            fetch.attempt(() -> fetch.open(connection, asked.replicaId()));
                             return fetch;
                         });
         long wanted = wanted(fetches.stream().filter(fetch -> fetch.waiting > 0).toList());

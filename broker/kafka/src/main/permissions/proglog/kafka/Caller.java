@@ -3,6 +3,7 @@ package proglog.kafka;
 import static org.apache.kafka.common.resource.Resource.CLUSTER_NAME;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_CLUSTER_ACTION;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
@@ -24,6 +25,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.protocol.Errors;
 import proglog.named.ClusterAcl;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
@@ -201,6 +204,18 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
                 () -> mayOnCluster(OPERATION_DESCRIBE_CONFIGS),
                 Authorizer.EVERYTHING,
                 action(OPERATION_DESCRIBE_CONFIGS));
+    }
+
+    /// For a fetch that claims to come from a follower. It fails as Kafka's does, for each topic.
+    void requireToReplicate() {
+        try {
+            requireOnCluster(
+                    () -> mayOnCluster(OPERATION_CLUSTER_ACTION),
+                    Authorizer.EVERYTHING,
+                    "cluster-action");
+        } catch (ClusterAuthorizationException denial) {
+            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(denial.getMessage());
+        }
     }
 
     /// Rejects a caller that may not have a producer id.

@@ -123,6 +123,14 @@ final class FetchApiTest {
     }
 
     @Test
+    void deniesAConsumerThatFetchesAsAFollower() {
+        PartitionData result = fetch(request(from("orders", 2)).setReplicaId(0)).getFirst();
+
+        assertThat(error(result)).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(offsets(result)).isEmpty();
+    }
+
+    @Test
     void returnsTheRecordsFromTheOffsetOnAndTheRangeOfThePartition() {
         PartitionData result = fetch(request(from("orders", 2))).getFirst();
 
