@@ -612,6 +612,9 @@ final class KafkaPortTest {
                     shop.describeTopics(
                             List.of("orders"),
                             new DescribeTopicsOptions().includeAuthorizedOperations(true));
+            shop.alterConsumerGroupOffsets("shop-9", Map.of(FIRST, new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
             var groups =
                     shop.describeConsumerGroups(
                             List.of("shop-9"),

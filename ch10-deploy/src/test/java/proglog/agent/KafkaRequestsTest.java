@@ -175,6 +175,9 @@ final class KafkaRequestsTest {
             var leave = new LeaveGroupRequestData().setGroupId("late").setMembers(List.of(member));
             assertThat(raw.call(leave, 5).errorCounts()).containsOnlyKeys(Errors.NONE);
             assertThat(raw.call(leave, 5).errorCounts()).containsKey(Errors.UNKNOWN_MEMBER_ID);
+            assertThat((JoinGroupResponseData) raw.call(join, 9).data())
+                    .returns(Errors.UNKNOWN_MEMBER_ID.code(), JoinGroupResponseData::errorCode)
+                    .returns(id, JoinGroupResponseData::memberId);
             assertThat(raw.call(join.setGroupInstanceId(""), 5).errorCounts())
                     .containsOnlyKeys(Errors.INVALID_REQUEST);
         }

@@ -44,6 +44,9 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             ApiError error =
                     KafkaErrors.ofTopic(
                             () -> describe(asked, request.includeSynonyms(), caller, result));
+            if (!request.includeDocumentation()) {
+                result.configs().forEach(one -> one.setDocumentation(null));
+            }
             response.results()
                     .add(
                             result.setErrorCode(error.error().code())

@@ -21,6 +21,7 @@ import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
+import proglog.security.LogText;
 
 /// Elects preferred leaders, and lists the replicas that are being moved. Thread-safe.
 record ReplicasApi(Topics topics) {
@@ -68,9 +69,20 @@ record ReplicasApi(Topics topics) {
         return response;
     }
 
+    // With Kafka's words, which kafka-leader-election prints.
+    private RuntimeException unknown(String topic, int index) {
+        if (!topics.seemsCurrent()) {
+            return KafkaErrors.unknown(topics);
+        }
+        return Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
+                topics.partition(topic, 0).isEmpty()
+                        ? "No such topic as " + LogText.of(topic)
+                        : "No such partition as %s-%s".formatted(topic, index));
+    }
+
     private LogState start(String topic, int index, boolean isUnclean) {
         LogState partition =
-                topics.partition(topic, index).orElseThrow(() -> KafkaErrors.unknown(topics));
+                topics.partition(topic, index).orElseThrow(() -> unknown(topic, index));
         if (isUnclean ? topics.leader(partition).isPresent() : hasPreferredLeader(partition)) {
             throw Errors.ELECTION_NOT_NEEDED.exception();
         }

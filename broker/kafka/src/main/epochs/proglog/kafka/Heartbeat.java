@@ -9,6 +9,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import proglog.named.v1.RosterMember;
+import proglog.security.LogText;
 
 /// A member's request to an [EpochGroup]. After its first one, a member sends only the fields that
 /// have changed, and the others are null.
@@ -38,6 +39,7 @@ record Heartbeat(
 
     /// Rejects a request that is wrong in any state of its group.
     static void validate(ConsumerGroupHeartbeatRequestData asked) {
+        require(!asked.groupId().isBlank(), "GroupId can't be empty.");
         requireName(asked.groupId(), "group.id");
         requireName(asked.memberId(), "the member id");
         requireName(asked.instanceId(), "group.instance.id");
@@ -60,7 +62,8 @@ record Heartbeat(
         }
         if (asked.serverAssignor() != null && Assignor.named(asked.serverAssignor()).isEmpty()) {
             throw Errors.UNSUPPORTED_ASSIGNOR.exception(
-                    "set group.remote.assignor to uniform or range");
+                    "ServerAssignor %s is not supported. Supported assignors: uniform, range."
+                            .formatted(LogText.of(asked.serverAssignor())));
         }
     }
 

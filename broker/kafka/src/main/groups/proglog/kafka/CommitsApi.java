@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongToIntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -202,7 +203,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
             throw GroupsApi.invalidName();
         }
         topics.refresh(Deadline.never());
-        Set<String> inUse =
+        Predicate<String> inUse =
                 coordinator.with(led -> GroupDeletions.subscribed(led, asked.groupId()));
         Map<Long, String> deleted = new HashMap<>();
         for (var topic : asked.topics()) {

@@ -28,6 +28,7 @@ import proglog.named.Topics;
 import proglog.named.v1.RosterMember;
 import proglog.security.Action;
 import proglog.security.Authorizer;
+import proglog.security.LogText;
 
 /// The two requests of the consumer protocol of KIP-848. Thread-safe.
 record EpochGroupsApi(Topics topics, Coordinator coordinator) {
@@ -60,6 +61,8 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
 
     private void admit(ConsumerGroupHeartbeatRequestData asked, short version, Caller caller) {
         caller.requireOnGroup(asked.groupId(), Action.CONSUME);
+        Objects.requireNonNullElse(asked.subscribedTopicNames(), List.<String>of())
+                .forEach(caller::requireToSee);
         boolean joins = asked.memberEpoch() == Heartbeat.JOINS;
         if (version == 0
                 && joins
@@ -67,8 +70,6 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
             asked.setMemberId(Uuid.randomUuid().toString());
         }
         Heartbeat.validate(asked);
-        Objects.requireNonNullElse(asked.subscribedTopicNames(), List.<String>of())
-                .forEach(caller::requireToSee);
         if (joins) {
             requireFormat();
         }
@@ -145,12 +146,14 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
             return led.openEpochGroup(name);
         }
         return led.findEpochGroup(name)
-                .orElseThrow(() -> epoch > 0 ? Errors.UNKNOWN_MEMBER_ID.exception() : missing());
+                .orElseThrow(() ->
+                        epoch > 0 ? Errors.UNKNOWN_MEMBER_ID.exception() : missing(led, name));
     }
 
-    private static ApiException missing() {
-        return Errors.GROUP_ID_NOT_FOUND.exception(
-                "there is no such group with group.protocol=consumer");
+    // With Kafka's words, which kafka-consumer-groups prints.
+    private static ApiException missing(Coordinator.Term led, String name) {
+        String how = led.find(name).isPresent() ? "is not a consumer group" : "not found";
+        return Errors.GROUP_ID_NOT_FOUND.exception("Group %s %s.".formatted(LogText.of(name), how));
     }
 
     /// Waits until the present state of the member `id` of `group` is stored.
@@ -209,7 +212,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
     }
 
     private static DescribedGroup describe(Coordinator.Term led, String name) {
-        EpochGroup group = led.findEpochGroup(name).orElseThrow(EpochGroupsApi::missing);
+        EpochGroup group = led.findEpochGroup(name).orElseThrow(() -> missing(led, name));
         return new DescribedGroup()
                 .setGroupId(name)
                 .setGroupState(group.state())

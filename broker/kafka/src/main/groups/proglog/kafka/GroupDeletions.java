@@ -2,8 +2,11 @@ package proglog.kafka;
 
 import io.grpc.Status;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.CommitLogException;
@@ -74,7 +77,7 @@ record GroupDeletions(Coordinator coordinator) {
     void deleteOffsets(String name, Map<Long, String> topics) {
         CompletableFuture<?> deleted =
                 coordinator.with(led -> {
-                    Set<String> subscribed = subscribed(led, name);
+                    Predicate<String> subscribed = subscribed(led, name);
                     topics.values().forEach(topic -> requireUnsubscribed(topic, subscribed));
                     return led.change(
                             Group.newBuilder().setName(name).addAllForgotten(topics.keySet()));
@@ -82,19 +85,24 @@ record GroupDeletions(Coordinator coordinator) {
         var _ = Deadline.after(Limits.PATIENCE).await(deleted);
     }
 
-    /// The topics to which the members of the group `name` subscribe. Fails if they are not
-    /// consumers.
-    static Set<String> subscribed(Coordinator.Term led, String name) {
-        return led.findEpochGroup(name)
-                .map(EpochGroup::subscribed)
-                .or(() ->
-                        CommitsApi.subscribed(
-                                led.find(name, Errors.GROUP_ID_NOT_FOUND).subscriptions()))
-                .orElseThrow(GroupDeletions::hasMembers);
+    /// Whether the members of the group `name` subscribe to a topic. Fails if they are not
+    /// consumers. As in Kafka, a consumer whose subscription cannot be decoded has every topic.
+    static Predicate<String> subscribed(Coordinator.Term led, String name) {
+        Optional<EpochGroup> newer = led.findEpochGroup(name);
+        if (newer.isPresent()) {
+            return newer.get().subscribed()::contains;
+        }
+        ConsumerGroup group = led.find(name, Errors.GROUP_ID_NOT_FOUND);
+        Optional<Set<String>> topics = CommitsApi.subscribed(group.subscriptions());
+        if (topics.isEmpty()
+                && !group.generation().getProtocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)) {
+            throw hasMembers();
+        }
+        return topic -> topics.map(all -> all.contains(topic)).orElse(true);
     }
 
-    static void requireUnsubscribed(String topic, Set<String> subscribed) {
-        if (subscribed.contains(topic)) {
+    static void requireUnsubscribed(String topic, Predicate<String> subscribed) {
+        if (subscribed.test(topic)) {
             throw Errors.GROUP_SUBSCRIBED_TO_TOPIC.exception(
                     "stop the group's consumers of the topic first");
         }

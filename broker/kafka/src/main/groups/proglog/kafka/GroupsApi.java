@@ -42,6 +42,7 @@ import proglog.named.Topics;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Member;
 import proglog.security.Action;
+import proglog.security.LogText;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
 record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
@@ -51,6 +52,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     private static final Duration MAX_REBALANCE = Duration.ofDays(25); // more than a client can ask
     private static final int MAX_CLIENT_ID = 200;
     private static final short INVITES_FROM = 4; // the version in which a client can be given an id
+    private static final short REPORTS_MISSING_FROM = 6; // earlier, a missing group is only dead
 
     /// Fails unless `caller` may commit offsets for the group `name`. That name may be empty, which
     /// is the default of older consumers that join no group.
@@ -319,30 +321,44 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                 || filter.stream().map(String::strip).anyMatch(value::equalsIgnoreCase);
     }
 
-    DescribeGroupsResponseData describe(DescribeGroupsRequestData asked, Caller caller) {
+    DescribeGroupsResponseData describe(
+            DescribeGroupsRequestData asked, short version, Caller caller) {
         DescribeGroupsResponseData response = new DescribeGroupsResponseData();
         for (String name : new LinkedHashSet<>(asked.groups())) {
             DescribedGroup result = new DescribedGroup().setGroupId(name);
             ApiError error =
                     KafkaErrors.ofGroup(() -> {
                         caller.requireToSeeGroup(name);
+                        var _ =
+                                coordinator.with(led ->
+                                        led.find(name)
+                                                .map(group -> describe(group, result))
+                                                .orElseGet(() ->
+                                                        describeMissing(led, version, result)));
                         if (asked.includeAuthorizedOperations()) {
                             result.setAuthorizedOperations(Operations.onGroup(caller, name));
                         }
-                        var _ =
-                                coordinator.with(
-                                        led -> describe(led.find(name).orElse(null), result));
                     });
             response.groups().add(result.setErrorCode(error.error().code()));
         }
         return response;
     }
 
-    // During a rebalance there is no protocol, and members show their previous assignments.
-    private static DescribedGroup describe(@Nullable ConsumerGroup group, DescribedGroup result) {
-        if (group == null) {
-            return result.setGroupState("Dead");
+    // With Kafka's words, which kafka-consumer-groups prints.
+    private static DescribedGroup describeMissing(
+            Coordinator.Term led, short version, DescribedGroup result) {
+        result.setGroupState("Dead");
+        if (version < REPORTS_MISSING_FROM) {
+            return result;
         }
+        String name = result.groupId();
+        String how = led.findEpochGroup(name).isPresent() ? "is not a classic group" : "not found";
+        result.setErrorMessage("Group %s %s.".formatted(LogText.of(name), how));
+        throw Errors.GROUP_ID_NOT_FOUND.exception();
+    }
+
+    // During a rebalance there is no protocol, and members show their previous assignments.
+    private static DescribedGroup describe(ConsumerGroup group, DescribedGroup result) {
         Generation now = group.generation();
         boolean isStable = group.state() == State.STABLE;
         for (Member member : now.getMembersList()) {

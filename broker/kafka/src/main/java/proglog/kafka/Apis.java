@@ -28,6 +28,7 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -247,7 +248,11 @@ final class Apis {
             return response.get();
         } catch (ApiException rejection) {
             KafkaErrors.report(ApiError.fromThrowable(rejection));
-            return body.getErrorResponse(rejection).data();
+            ApiMessage failed = body.getErrorResponse(rejection).data();
+            // Kafka's coordinator repeats the member's id, which getErrorResponse leaves out.
+            return body.data() instanceof JoinGroupRequestData asked
+                    ? ((JoinGroupResponseData) failed).setMemberId(asked.memberId())
+                    : failed;
         }
     }
 
@@ -310,7 +315,8 @@ final class Apis {
             case ShareGroupHeartbeatRequestData _ -> AbsentGroups.shareHeartbeat();
             case StreamsGroupHeartbeatRequestData _ -> AbsentGroups.streamsHeartbeat();
             case ListGroupsRequestData asked -> groups.list(asked, caller);
-            case DescribeGroupsRequestData asked -> groups.describe(asked, caller);
+            case DescribeGroupsRequestData asked ->
+                    groups.describe(asked, request.version(), caller);
             case DeleteGroupsRequestData asked -> groups.delete(asked, caller);
             case OffsetCommitRequestData asked -> commits.commit(asked, request.version(), caller);
             case OffsetFetchRequestData asked ->

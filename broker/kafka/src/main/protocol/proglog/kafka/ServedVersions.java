@@ -64,7 +64,7 @@ enum ServedVersions {
                             Map.entry(ApiKeys.OFFSET_FETCH, 9),
                             Map.entry(ApiKeys.OFFSET_DELETE, 0),
                             Map.entry(ApiKeys.LIST_GROUPS, 5),
-                            Map.entry(ApiKeys.DESCRIBE_GROUPS, 5),
+                            Map.entry(ApiKeys.DESCRIBE_GROUPS, 6),
                             Map.entry(ApiKeys.DELETE_GROUPS, 2),
                             Map.entry(ApiKeys.CREATE_TOPICS, 7),
                             Map.entry(ApiKeys.CREATE_PARTITIONS, 3),

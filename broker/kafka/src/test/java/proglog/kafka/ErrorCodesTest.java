@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -22,19 +23,29 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -42,13 +53,21 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.OffsetDeleteResponse;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.named.KafkaBatch;
+import proglog.named.v1.Member;
+import proglog.security.Action;
+import proglog.security.Authorizer;
 import proglog.security.Subject;
 
 /// Requests at the edges get Kafka's error codes; `KafkaOracleTest` compares them with a real
@@ -312,5 +331,153 @@ final class ErrorCodesTest {
 
         assertThat(response.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(response.errorMessage()).contains("no share groups");
+    }
+
+    private static DescribedGroup describeGroup(String name, int version) {
+        return new GroupsApi(
+                        broker.topics(), coordinator, new GrowthNotices(broker.topics(), false))
+                .describe(
+                        new DescribeGroupsRequestData().setGroups(List.of(name)),
+                        (short) version,
+                        ANYONE)
+                .groups()
+                .getFirst();
+    }
+
+    @Test
+    void saysThatAGroupIsMissingFromVersion6On() {
+        var _ = heartbeat(Heartbeats.join("ann", "orders").setGroupId("newer"), 1);
+        var dead = new DescribedGroup().setGroupId("absent").setGroupState("Dead");
+
+        assertThat(describeGroup("absent", 5)).isEqualTo(dead);
+        assertThat(describeGroup("absent", 6))
+                .isEqualTo(
+                        dead.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
+                                .setErrorMessage("Group absent not found."));
+        assertThat(describeGroup("newer", 6).errorMessage())
+                .isEqualTo("Group newer is not a classic group.");
+        assertThat(
+                        new EpochGroupsApi(broker.topics(), coordinator)
+                                .describe(
+                                        new ConsumerGroupDescribeRequestData()
+                                                .setGroupIds(List.of("absent")),
+                                        ANYONE)
+                                .groups())
+                .map(one -> one.errorMessage())
+                .containsExactly("Group absent not found.");
+    }
+
+    @Test
+    void rejectsAFaultyHeartbeatInKafkasWords() {
+        assertThat(heartbeat(Heartbeats.join("ann", "orders").setGroupId(""), 1).errorMessage())
+                .isEqualTo("GroupId can't be empty.");
+        assertThat(
+                        heartbeat(Heartbeats.join("ann", "orders").setServerAssignor("odd"), 1)
+                                .errorMessage())
+                .isEqualTo(
+                        "ServerAssignor odd is not supported. Supported assignors: uniform,"
+                                + " range.");
+    }
+
+    @Test
+    void checksTheTopicsOfAHeartbeatBeforeItsFields() {
+        var faulty = Heartbeats.join("", "orders");
+
+        var response =
+                new EpochGroupsApi(broker.topics(), coordinator)
+                        .heartbeat(faulty, (short) 1, "test", consumerOf("groups/billing"));
+
+        assertThat(response.errorCode()).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"consumer, GROUP_SUBSCRIBED_TO_TOPIC", "connect, NON_EMPTY_GROUP"})
+    void keepsTheOffsetsOfAMemberWhoseSubscriptionIsUnknown(String type, Errors expected) {
+        var join = new JoinGroupRequestData().setGroupId("of-" + type).setProtocolType(type);
+        join.protocols().add(new JoinGroupRequestProtocol().setName("range"));
+        var member =
+                Member.newBuilder().setSessionMillis(600_000).setRebalanceMillis(600_000).build();
+        var _ = coordinator.with(led -> GroupsApi.join(led, join, (short) 3, member));
+        var request = new OffsetDeleteRequestData().setGroupId(join.groupId());
+        request.topics()
+                .add(
+                        new OffsetDeleteRequestTopic()
+                                .setName("orders")
+                                .setPartitions(List.of(new OffsetDeleteRequestPartition())));
+
+        assertThat(new OffsetDeleteResponse(commits.delete(request, ANYONE)).errorCounts())
+                .containsKey(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "absent, absent, UNKNOWN_TOPIC_OR_PARTITION",
+        "orders, absent, TOPIC_AUTHORIZATION_FAILED",
+        "orders, orders, TOPIC_AUTHORIZATION_FAILED"
+    })
+    void saysThatATopicToDeleteIsMissingOnlyToAClientThatSeesIt(
+            String seen, String deleted, Errors expected) {
+        var request = new DeleteTopicsRequestData().setTopicNames(List.of(deleted));
+
+        assertThat(topics.delete(request, consumerOf("logs/" + seen)).responses())
+                .map(one -> Errors.forCode(one.errorCode()))
+                .containsExactly(expected);
+    }
+
+    @Test
+    void tellsAClientThatMayNotDescribeTheClusterThatItHasNoOperations() {
+        var asked = new MetadataRequestData().setIncludeClusterAuthorizedOperations(true);
+
+        var response =
+                new MetadataApi(broker.topics(), 0, "test")
+                        .describe(
+                                new MetadataRequest(asked, (short) 10),
+                                consumerOf("logs/orders"),
+                                LoneBroker.ARRIVAL);
+
+        assertThat(response.clusterAuthorizedOperations()).isZero();
+    }
+
+    @Test
+    void namesWhatAnElectionHasNotFound() {
+        var request = new ElectLeadersRequestData();
+        Stream.of("absent", "orders")
+                .map(topic -> new ElectLeadersRequestData.TopicPartitions().setTopic(topic))
+                .forEach(one -> request.topicPartitions().add(one.setPartitions(List.of(7))));
+
+        assertThat(new ReplicasApi(broker.topics()).elect(request, ANYONE).replicaElectionResults())
+                .map(one -> one.partitionResult().getFirst().errorMessage())
+                .containsExactlyInAnyOrder(
+                        "No such topic as absent", "No such partition as orders-7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void documentsSettingsOnlyOnRequest(boolean isWanted) {
+        var orders = new DescribeConfigsResource().setResourceType(TOPIC).setResourceName("orders");
+        var request =
+                new DescribeConfigsRequestData()
+                        .setResources(List.of(orders))
+                        .setIncludeDocumentation(isWanted);
+
+        assertThat(configs.describe(request, ANYONE).results().getFirst().configs())
+                .map(one -> one.documentation() != null)
+                .containsOnly(isWanted);
+    }
+
+    private static Caller consumerOf(String permitted) {
+        Authorizer rules =
+                new Authorizer() {
+                    @Override
+                    public boolean permits(Subject subject, String object, Action action) {
+                        return object.equals(permitted) && action == Action.CONSUME;
+                    }
+
+                    @Override
+                    public long generation() {
+                        return 0;
+                    }
+                };
+        return new Caller(ANYONE.subject(), ANYONE.address(), Optional.of(rules));
     }
 }
