@@ -248,11 +248,11 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return staged;
     }
 
-    /// Replaces all entries by those of the staged log.
-    void installStaged() throws IOException {
+    /// Replaces all entries by those of the staged log, which begins at `firstOffset`.
+    void installStaged(long firstOffset) throws IOException {
         changing.lock();
         try {
-            front().replaceLog(files);
+            front().replaceLog(files, firstOffset);
             afterChange();
             floor = end.nextIndex();
             retention.release(floor);

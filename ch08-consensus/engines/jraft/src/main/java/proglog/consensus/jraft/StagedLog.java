@@ -25,7 +25,8 @@ final class StagedLog {
 
     /// @param index the index of its last entry
     /// @param term the term of that entry
-    private record Ready(long index, long term) {}
+    /// @param firstOffset the number of records before its first entry
+    private record Ready(long index, long term, long firstOffset) {}
 
     private final LogFiles files;
     private final RaftLog log;
@@ -57,12 +58,11 @@ final class StagedLog {
                     sync(target.resolve(name));
                 }
                 DurableFiles.syncDirectory(target);
-                check(index, term, nextOffset);
+                ready = Optional.of(new Ready(index, term, check(index, term, nextOffset)));
             } catch (IOException | RuntimeException e) {
                 files.discardStaged();
                 throw e;
             }
-            ready = Optional.of(new Ready(index, term));
         } finally {
             staging.unlock();
         }
@@ -78,10 +78,12 @@ final class StagedLog {
         }
     }
 
-    private void check(long index, long term, long nextOffset) {
+    // Returns the number of records before the first entry.
+    private long check(long index, long term, long nextOffset) {
         try (SegmentedLog staged = files.openStaged()) {
             requireWhole(staged, index, term, nextOffset);
             staged.truncateSuffix(index + 1);
+            return header(staged.read(staged.offsets().first())).firstOffset();
         }
     }
 
@@ -169,8 +171,11 @@ final class StagedLog {
                 files.discardStaged();
                 return false;
             }
-            log.installStaged();
-            logger.info("the log was replaced by that of a snapshot up to entry {}", index);
+            log.installStaged(wanted.firstOffset());
+            logger.info(
+                    "log {}: the log was replaced by that of a snapshot up to entry {}",
+                    files.directory().getFileName(),
+                    index);
             return true;
         } finally {
             staging.unlock();

@@ -119,6 +119,10 @@ final class LogFiles implements AutoCloseable {
         return directory.resolve("log.old");
     }
 
+    Path directory() {
+        return directory;
+    }
+
     /// The current log. A replacement closes it.
     SegmentedLog log() {
         return log;
@@ -174,6 +178,11 @@ final class LogFiles implements AutoCloseable {
     Path beginStaging() throws IOException {
         discardStaged();
         DurableFiles.createDirectories(staged(directory));
+        return staged(directory);
+    }
+
+    /// The directory of [#beginStaging].
+    Path staged() {
         return staged(directory);
     }
 

@@ -20,6 +20,12 @@ import proglog.storage.SealedStore;
 /// compacted part, and to replace the log; it is taken after the log's own lock. Readers take it
 /// only to wait for a replacement of the log, so a reader that looks at the log first never sees an
 /// older compacted part.
+///
+/// A state machine may drop what it knows about the records that are compacted. But JRaft restores
+/// a received snapshot's state at once, and installs its log later, or never if this log catches
+/// up. So **a snapshot never moves the end of the compacted part back, and moves it up to its own
+/// before the state is restored**: see [#adopt] and [#replaceLog]. The part has only committed
+/// records, so it is valid beside any log of the group, even one that ends before it.
 final class LogFront implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(LogFront.class);
@@ -90,7 +96,7 @@ final class LogFront implements AutoCloseable {
         try (SealedStore written = SealedStore.open(next)) {
             if (isClosed
                     || !compacted.equals(expected)
-                    || written.offsets().next() < log.read(log.firstIndex()).firstOffset()) {
+                    || written.offsets().next() < firstOffset(log)) {
                 return false;
             }
             DurableFiles.rename(next, file);
@@ -101,12 +107,43 @@ final class LogFront implements AutoCloseable {
         }
     }
 
-    /// Replaces the log in `files` by the staged one, with its compacted part. A failure closes the
-    /// log.
-    void replaceLog(LogFiles files) throws IOException {
+    private static long firstOffset(RaftLog log) {
+        long index = log.firstIndex();
+        return index < log.nextIndex() ? log.read(index).firstOffset() : 0;
+    }
+
+    /// Makes a link to the file `offered` the compacted part of `log`, unless `log` has compacted
+    /// or deleted as much.
+    void adopt(RaftLog log, Path offered) throws IOException {
+        lock.lock();
+        try {
+            if (compacted.isPresent() && compacted.get().offsets().next() >= end(offered)) {
+                return;
+            }
+            Path link = file.resolveSibling(SealedStore.NAME + ".tmp");
+            Files.deleteIfExists(link);
+            Files.createLink(link, offered);
+            if (!replace(log, compacted, link)) {
+                Files.delete(link);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static long end(Path part) throws IOException {
+        try (SealedStore opened = SealedStore.open(part)) {
+            return opened.offsets().next();
+        }
+    }
+
+    /// Replaces the log in `files` by the staged one, whose segments begin at `firstOffset`. Of the
+    /// two compacted parts, the one that reaches further stays. A failure closes the log.
+    void replaceLog(LogFiles files, long firstOffset) throws IOException {
         lock.lock();
         try {
             isReplacing = true;
+            carryOver(files.staged(), firstOffset);
             files.replace();
             load();
         } catch (IOException | RuntimeException failure) {
@@ -115,6 +152,16 @@ final class LogFront implements AutoCloseable {
         } finally {
             isReplacing = false;
             lock.unlock();
+        }
+    }
+
+    private void carryOver(Path staged, long firstOffset) throws IOException {
+        Path other = staged.resolve(SealedStore.NAME);
+        long needed = Files.exists(other) ? end(other) + 1 : firstOffset;
+        if (compacted.filter(own -> own.offsets().next() >= needed).isPresent()) {
+            Files.deleteIfExists(other);
+            Files.createLink(other, file);
+            DurableFiles.syncDirectory(staged);
         }
     }
 

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -59,6 +58,8 @@ final class SnapshotFiles {
     /// the log when JRaft truncates the log's front, which it does next. Fails with
     /// [CorruptLogException] if the snapshot is corrupt.
     ///
+    /// In either case the log gets the snapshot's compacted part now: see [LogFront].
+    ///
     /// @param names the names of the snapshot's files
     /// @param term the term of the entry at `index`
     InputStream load(Path source, Collection<String> names, long index, long term)
@@ -75,29 +76,10 @@ final class SnapshotFiles {
             List<String> logs = names.stream().filter(name -> !name.equals(STATE)).toList();
 
             log.staged().stage(source, logs, index, term, state.nextOffset());
-        } else if (state.isCompacted()) {
-            adoptCompacted(source);
+        }
+        if (state.isCompacted()) {
+            log.front().adopt(log, source.resolve(SealedStore.NAME));
         }
         return SnapshotState.content(file);
-    }
-
-    // The snapshot's state may rely on all that its compacted part has removed. And if the log has
-    // lost its file, it would otherwise look as if retention had deleted those records.
-    private void adoptCompacted(Path source) throws IOException {
-        Optional<SealedStore> own = log.front().compacted();
-        if (own.isPresent()) {
-            try (SealedStore offered = SealedStore.open(source.resolve(SealedStore.NAME))) {
-                if (offered.offsets().next() <= own.get().offsets().next()) {
-                    return;
-                }
-            }
-        }
-
-        Path link = log.front().file().resolveSibling(SealedStore.NAME + ".tmp");
-        Files.deleteIfExists(link);
-        Files.createLink(link, source.resolve(SealedStore.NAME));
-        if (!log.front().replace(log, own, link)) {
-            Files.delete(link);
-        }
     }
 }

@@ -7,10 +7,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.CorruptLogException;
 import proglog.OffsetRange;
 import proglog.storage.SealedStore;
@@ -97,6 +100,66 @@ final class StagedLogTest {
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("expected a compacted part");
         assertThat(staged).doesNotExist();
+    }
+
+    // The entries were waiting for a full disk when the snapshot came.
+    @Test
+    void leavesItsCompactedPartToALogThatCatchesUp() throws IOException {
+        snapshot.compact(new OffsetRange(0, 20));
+        Logs.append(log, 3, 25);
+        load();
+
+        Logs.append(log, 3, 5);
+        log.staged().discardIfObsolete();
+
+        assertThat(staged).doesNotExist();
+        assertThat(compacted(log)).contains(new OffsetRange(0, 20));
+    }
+
+    @Test
+    void givesAnEmptyLogItsCompactedPartBeforeTheStateIsRead() throws IOException {
+        snapshot.compact(new OffsetRange(0, 20));
+
+        load();
+        assertThat(compacted(log)).contains(new OffsetRange(0, 20));
+
+        assertThat(log.staged().install(30)).isTrue();
+        assertThat(compacted(log)).contains(new OffsetRange(0, 20));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsACompactedPartThatReachesFurtherThanItsOwn(boolean hasOne) throws IOException {
+        if (hasOne) {
+            snapshot.compact(new OffsetRange(0, 10));
+        }
+        compactOwn(new OffsetRange(0, 15));
+        load();
+
+        assertThat(log.staged().install(30)).isTrue();
+
+        assertThat(compacted(log)).contains(new OffsetRange(0, 15));
+    }
+
+    @Test
+    void dropsACompactedPartThatDoesNotReachItsFirstSegment() throws IOException {
+        snapshot.deleteSegment(1);
+        compactOwn(new OffsetRange(0, 9));
+        load();
+
+        assertThat(log.staged().install(30)).isTrue();
+
+        assertThat(compacted(log)).isEmpty();
+    }
+
+    private void compactOwn(OffsetRange offsets) throws IOException {
+        Logs.append(log, 3, 20);
+        SavedSnapshot.writeCompacted(staged.resolveSibling("log"), offsets);
+        log.front().load();
+    }
+
+    private static Optional<OffsetRange> compacted(RaftLog log) {
+        return log.front().compacted().map(SealedStore::offsets);
     }
 
     private void load() throws IOException {
