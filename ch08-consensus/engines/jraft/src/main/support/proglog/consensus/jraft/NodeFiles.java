@@ -159,9 +159,7 @@ public record NodeFiles(Path directory) {
         DurableFiles.createDirectories(log);
         for (Path file : list(incoming)) {
             String name = String.valueOf(file.getFileName());
-            if (name.endsWith(".store")
-                    || name.endsWith(".index")
-                    || name.equals(SealedStore.NAME)) {
+            if (isOfLog(name)) {
                 Files.createLink(log.resolve(name), file);
             }
         }
@@ -222,6 +220,7 @@ public record NodeFiles(Path directory) {
                             .formatted(clusterId));
         }
         try (RaftLog log = open(config)) {
+            finishInstallation(log);
             if (log.nextIndex() == LogEnd.START.nextIndex()) {
                 throw new IOException("%s holds no entries to recover".formatted(directory));
             }
@@ -239,9 +238,33 @@ public record NodeFiles(Path directory) {
         }
     }
 
+    // The node may have stopped after it stored a received snapshot, and before that snapshot's log
+    // replaced its own. Its next start would do that, and so undo a recovery.
+    private void finishInstallation(RaftLog log) throws IOException {
+        Optional<Path> last = lastSnapshot();
+        if (last.isEmpty()) {
+            return;
+        }
+        SnapshotState state = SnapshotState.read(last.get().resolve(STATE));
+        if (state.index() >= log.firstIndex() && log.term(state.index()) != state.term()) {
+            List<String> names =
+                    list(last.get()).stream()
+                            .map(file -> String.valueOf(file.getFileName()))
+                            .filter(NodeFiles::isOfLog)
+                            .toList();
+            new SnapshotFiles(log).load(last.get(), names, state.index(), state.term()).close();
+            var _ = log.staged().install(state.index());
+        }
+    }
+
+    private static boolean isOfLog(String name) {
+        return name.endsWith(".store") || name.endsWith(".index") || name.equals(SealedStore.NAME);
+    }
+
     /// The last entry of the node, which must be stopped.
     public LastEntry lastEntry(ConsensusConfig config) throws IOException {
         try (RaftLog log = open(config)) {
+            finishInstallation(log);
             long index = log.nextIndex() - 1;
             return new LastEntry(log.term(index), index);
         }

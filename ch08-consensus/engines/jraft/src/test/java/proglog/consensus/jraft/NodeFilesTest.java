@@ -99,6 +99,38 @@ final class NodeFilesTest {
     }
 
     @Test
+    void installsAReceivedSnapshotBeforeARecovery() throws IOException {
+        NodeFiles behind = stoppedBeforeAnInstallation();
+
+        NodeFiles.Held held = behind.recover(ConsensusConfig.of(A, target), "theirs");
+
+        assertThat(held.offsets()).isEqualTo(new OffsetRange(0, 80));
+        try (RaftLog log = Logs.open(target)) {
+            assertThat(log.configurations()).extracting(RaftEntry::index).containsExactly(81L);
+        }
+    }
+
+    @Test
+    void countsAReceivedSnapshotForItsLastEntry() throws IOException {
+        NodeFiles behind = stoppedBeforeAnInstallation();
+
+        assertThat(behind.lastEntry(ConsensusConfig.of(A, target)))
+                .isEqualTo(new NodeFiles.LastEntry(3, 80));
+    }
+
+    private NodeFiles stoppedBeforeAnInstallation() throws IOException {
+        new DirectoryOwner("ours", "a").claim(target);
+        try (RaftLog log = Logs.open(target)) {
+            Logs.append(log, 3, 20);
+        }
+        Path received = Files.createDirectories(target.resolve("snapshots/snapshot_80"));
+        for (String name : node.linkSnapshot(copy)) {
+            Files.copy(copy.resolve(name), received.resolve(name));
+        }
+        return new NodeFiles(target);
+    }
+
+    @Test
     void hasNoOwnerUntilItIsRestored() throws IOException {
         NodeFiles restored = new NodeFiles(target);
         restored.beginRestore();
