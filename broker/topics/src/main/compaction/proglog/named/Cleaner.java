@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.consensus.CommandLog;
@@ -40,8 +41,8 @@ import proglog.storage.SealedStore;
 /// ```
 ///
 /// Only the rename changes what the replica holds, so a crash leaves the old records or the new
-/// ones. Replicas clean at different times, and nothing that is replicated depends on how far they
-/// are.
+/// ones. Replicas clean at different times, and no decision that is replicated depends on how far
+/// they are.
 ///
 /// Retention, trimming and the expiry of tombstones rewrite the compacted part, too. They first let
 /// a tenth accumulate, because each rewrite reads the whole file.
@@ -134,7 +135,7 @@ final class Cleaner {
         } catch (OffsetOutOfRangeException
                 | CancellationException _) { // retention, a snapshot or new settings came between
             return false;
-        } catch (IOException failure) {
+        } catch (IOException | LogUnavailableException failure) {
             if (engine.compacted().equals(store)) {
                 throw failure;
             }
@@ -301,7 +302,7 @@ final class Cleaner {
                                     part,
                                     log,
                                     offsets,
-                                    state.transactions().aborted(),
+                                    state.transactions(),
                                     clock.millis(),
                                     expiredMillis(policy),
                                     checked)

@@ -21,14 +21,15 @@ import proglog.storage.SealedStore;
 /// without a key was appended before compaction was enabled, and is kept.
 ///
 /// @param offsets the offsets that the new compacted part covers, all of which are stable
-/// @param aborted the records that both passes skip, so that none supersedes a committed one
+/// @param transactions knows the aborted records, which both passes skip, so that none supersedes a
+///   committed one
 /// @param expiredMillis tombstones that a cleaning has seen before this time are removed
 /// @param pace runs after each piece of work; it may wait, or end the cleaning with an exception
 record Compaction(
         Optional<CompactedPart> before,
         CommandLog log,
         OffsetRange offsets,
-        OffsetRanges aborted,
+        PartitionTransactions transactions,
         long nowMillis,
         long expiredMillis,
         Runnable pace) {
@@ -46,6 +47,8 @@ record Compaction(
     /// Writes and syncs the file `target` in an empty directory, and returns the number of records
     /// written. `slots` is the size of the table that [Superseded] uses.
     long writeTo(Path target, int slots) throws IOException {
+        OffsetRanges aborted =
+                transactions.abortedIn(new OffsetRange(firstDirty(), offsets.next()));
         long shift =
                 before.map(CompactedPart::count).orElse(0L)
                         - firstDirty(); // from a dirty record's offset to its number
@@ -54,10 +57,10 @@ record Compaction(
                                 target.resolveSibling(""), offsets.next() + shift, slots, pace);
                 SealedStore.Writer file = SealedStore.Writer.create(target)) {
             if (firstDirty() < offsets.next()) {
-                find(superseded, shift);
+                find(superseded, aborted, shift);
             }
             CompactedPart.Writer after = new CompactedPart.Writer(file, offsets);
-            copy(superseded, shift, after);
+            copy(superseded, aborted, shift, after);
             superseded.verify();
             return after.finish();
         }
@@ -67,10 +70,13 @@ record Compaction(
         return Math.max(offsets.first(), before.map(part -> part.offsets().next()).orElse(0L));
     }
 
-    private void find(Superseded superseded, long shift) throws IOException {
+    private void find(Superseded superseded, OffsetRanges aborted, long shift) throws IOException {
         forEachClean((number, survivor) ->
                 add(superseded, number, Message.ofEnvelope(survivor.record().value()).key()));
-        forEachDirty(_ -> true, item -> add(superseded, item.offset() + shift, item.key().get()));
+        forEachDirty(
+                aborted,
+                _ -> true,
+                item -> add(superseded, item.offset() + shift, item.key().get()));
         superseded.finish();
     }
 
@@ -81,7 +87,8 @@ record Compaction(
         }
     }
 
-    private void copy(Superseded superseded, long shift, CompactedPart.Writer after)
+    private void copy(
+            Superseded superseded, OffsetRanges aborted, long shift, CompactedPart.Writer after)
             throws IOException {
         forEachClean((number, survivor) -> {
             boolean hasExpired =
@@ -92,6 +99,7 @@ record Compaction(
             }
         });
         forEachDirty(
+                aborted,
                 offset -> !superseded.contains(offset + shift),
                 item -> after.add(survivor(item.toRecord())));
     }
@@ -120,7 +128,8 @@ record Compaction(
     }
 
     // A batch without a wanted record is not decompressed.
-    private void forEachDirty(LongPredicate isWanted, DirtyVisitor visitor) throws IOException {
+    private void forEachDirty(OffsetRanges aborted, LongPredicate isWanted, DirtyVisitor visitor)
+            throws IOException {
         long next = firstDirty();
         try (CommandLog.Entries entries = log.from(log.indexOf(next))) {
             while (next < offsets.next()) {

@@ -240,9 +240,11 @@ final class ReplicaState implements LogExtension {
 
     @Override
     public void restore(Map<Byte, byte[]> sections) throws IOException {
+        byte[] trim = sections.getOrDefault(CommandKind.TRIM, new byte[0]);
+        long first = trim.length == 0 ? 0 : Longs.fromByteArray(trim);
         groups.restore(sections.getOrDefault(CommandKind.GROUPS, new byte[0]));
         groups.rosters().restore(sections.getOrDefault(CommandKind.ROSTERS, new byte[0]));
-        transactions.restore(sections.getOrDefault(CommandKind.MARKER, new byte[0]));
+        transactions.restore(sections.getOrDefault(CommandKind.MARKER, new byte[0]), first);
         transactionalIds.restore(sections.getOrDefault(CommandKind.TRANSACTIONS, new byte[0]));
         DataInputStream in =
                 new DataInputStream(
@@ -256,8 +258,7 @@ final class ReplicaState implements LogExtension {
             sequences.readFrom(in);
         }
         hasKafkaBatches = in.read() > 0;
-        byte[] trim = sections.getOrDefault(CommandKind.TRIM, new byte[0]);
-        trimTo(trim.length == 0 ? 0 : Longs.fromByteArray(trim));
+        trimTo(first);
     }
 
     @Override

@@ -99,15 +99,7 @@ public final class PartitionTransactions {
     }
 
     private synchronized Committed uncompactedFrom(long offset) {
-        long retained = skipTrimmedAborts(offset);
-        if (retained < trimmed) {
-            throw new OffsetOutOfRangeException(
-                    offset, new OffsetRange(trimmed, Math.max(trimmed, end)));
-        }
-        if (retained < forgotten) {
-            throw new LogUnavailableException("the replica is replacing its compacted records");
-        }
-        List<OffsetRange> ranges = aborted.from(offset, RANGES_OF_A_READ);
+        List<OffsetRange> ranges = abortedFrom(offset).from(offset, RANGES_OF_A_READ);
         long known =
                 ranges.size() < RANGES_OF_A_READ
                         ? stable
@@ -116,20 +108,62 @@ public final class PartitionTransactions {
                 known, ranges.stream().filter(range -> range.first() < known).toList());
     }
 
-    /// Whether the record at `offset` is aborted. Fails unless this replica has applied it.
-    public synchronized boolean isAborted(long offset) {
-        if (offset >= end) {
-            throw new LogUnavailableException("the replica has not applied offset " + offset);
+    // Whoever takes a record from Raft's log learns only here whether that record is aborted.
+    //
+    // The ranges below `forgotten` are dropped, because some replica has trimmed or compacted their
+    // records: this replica, or the one that took the snapshot. The engine makes the compacted part
+    // reach as far before it restores a snapshot, and no snapshot shortens that part. But retention
+    // may have deleted the sender's part, and earlier versions have written snapshots whose part is
+    // too short. So no record of Raft's log below `forgotten` counts as committed. Each snapshot
+    // has that offset, so the rule also holds after a restart, on a follower, and in a backup.
+    private OffsetRanges abortedFrom(long offset) {
+        long retained = skipTrimmedAborts(offset);
+        if (retained < trimmed) {
+            throw new OffsetOutOfRangeException(
+                    offset, new OffsetRange(trimmed, Math.max(trimmed, end)));
         }
-        return aborted.at(offset).isPresent();
+        if (retained < forgotten) {
+            throw new LogUnavailableException(
+                    ("the replica does not know which of its records below offset %s are aborted:"
+                                    + " if that lasts, delete those records or replace the replica")
+                            .formatted(forgotten));
+        }
+        return aborted;
     }
 
-    synchronized Outcome outcome(long offset) {
+    /// A copy of the aborted offsets, for a cleaning that takes the records `dirty` from Raft's
+    /// log. Fails like [#committedFrom], and unless all those records are decided.
+    synchronized OffsetRanges abortedIn(OffsetRange dirty) {
+        if (dirty.isEmpty()) {
+            return new OffsetRanges();
+        }
+        if (dirty.next() > stable) {
+            throw new IllegalStateException(
+                    "%s reaches beyond the last stable offset %s".formatted(dirty, stable));
+        }
+        return new OffsetRanges(abortedFrom(dirty.first()).bounds());
+    }
+
+    /// Whether the record at `offset` is aborted. Fails unless this replica has applied it.
+    public boolean isAborted(long offset) {
+        if (!hasApplied(new OffsetRange(offset, offset + 1))) {
+            throw new LogUnavailableException("the replica has not applied offset " + offset);
+        }
+        return outcome(offset) == Outcome.ABORTED;
+    }
+
+    /// An aborted record that is trimmed or compacted away may count as committed.
+    Outcome outcome(long offset) {
+        return outcome(offset, compactedEnd.getAsLong());
+    }
+
+    private synchronized Outcome outcome(long offset, long compacted) {
         if (offset >= end
                 || open.values().stream().anyMatch(one -> one.offsets().at(offset).isPresent())) {
             return Outcome.UNDECIDED;
         }
-        return aborted.at(offset).isPresent() ? Outcome.ABORTED : Outcome.COMMITTED;
+        OffsetRanges known = offset < Math.max(compacted, trimmed) ? aborted : abortedFrom(offset);
+        return known.at(offset).isPresent() ? Outcome.ABORTED : Outcome.COMMITTED;
     }
 
     /// The first offset after the trims if they have deleted only aborted records from `offset` on,
@@ -197,11 +231,6 @@ public final class PartitionTransactions {
     synchronized long cleanableEnd(long wanted) {
         long limit = stable < end ? Math.min(wanted, stable) : wanted;
         return startOfAbortsBefore(limit);
-    }
-
-    /// A copy of the aborted offsets.
-    synchronized OffsetRanges aborted() {
-        return new OffsetRanges(aborted.bounds());
     }
 
     /// The number of runs of aborted or undecided records.
@@ -327,8 +356,9 @@ public final class PartitionTransactions {
         return state.build().toByteArray();
     }
 
-    /// Replaces the state in one step. The last stable offset moves with [#restored].
-    synchronized void restore(byte[] snapshot) throws IOException {
+    /// Replaces the state in one step, by one whose records below `trim` are deleted. The last
+    /// stable offset moves with [#restored].
+    synchronized void restore(byte[] snapshot, long trim) throws IOException {
         PartitionTransactionsState state = PartitionTransactionsState.parseFrom(snapshot);
         open.clear();
         state.getOpenList()
@@ -341,6 +371,7 @@ public final class PartitionTransactions {
         aborted = new OffsetRanges(state.getAbortedList());
         forgotten = state.getForgotten();
         uncommittedTail = state.getUncommittedTail();
+        trim(trim);
     }
 
     /// Sees the offset after the last record of the restored snapshot.

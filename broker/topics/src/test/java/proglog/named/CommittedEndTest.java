@@ -40,7 +40,7 @@ final class CommittedEndTest {
         mark(3, Marker.Kind.KIND_ABORT);
         byte[] snapshot = transactions.snapshot();
         transactions = new PartitionTransactions(() -> 0);
-        transactions.restore(snapshot);
+        transactions.restore(snapshot, 0);
         transactions.restored(4);
         assertThat(transactions.committedEnd()).hasValue(3);
         assertThat(transactions.readable(HELD)).isEqualTo(new OffsetRange(0, 1));

@@ -16,6 +16,7 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.named.v1.Marker;
+import proglog.named.v1.PartitionTransactionsState;
 import proglog.named.v1.ProducerEpoch;
 
 final class PartitionTransactionsTest {
@@ -54,7 +55,12 @@ final class PartitionTransactionsTest {
     }
 
     private List<OffsetRange> aborted() {
-        return partition.aborted().from(0, Integer.MAX_VALUE);
+        try {
+            var state = PartitionTransactionsState.parseFrom(partition.snapshot());
+            return new OffsetRanges(state.getAbortedList()).from(0, Integer.MAX_VALUE);
+        } catch (IOException malformed) {
+            throw new AssertionError(malformed);
+        }
     }
 
     @Test
@@ -142,7 +148,7 @@ final class PartitionTransactionsTest {
 
         byte[] snapshot = partition.snapshot();
         partition = new PartitionTransactions(() -> compacted);
-        partition.restore(snapshot);
+        partition.restore(snapshot, 0);
         partition.restored(end);
         mark(KIND_BEGIN, A, 1);
         append(B, A);
@@ -167,10 +173,36 @@ final class PartitionTransactionsTest {
         assertThat(partition.committedFrom(2)).isEqualTo(new Committed(4, List.of()));
 
         PartitionTransactions uncompacted = new PartitionTransactions(() -> 0);
-        uncompacted.restore(partition.snapshot());
+        uncompacted.restore(partition.snapshot(), 2);
         uncompacted.restored(end);
         assertThatThrownBy(() -> uncompacted.committedFrom(2))
                 .isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> uncompacted.isAborted(2))
+                .isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> uncompacted.committedFrom(1))
+                .isInstanceOf(OffsetOutOfRangeException.class);
+    }
+
+    @Test
+    void aCleaningThatATrimHasOvertakenGetsNoAbortsThatAreIncomplete() {
+        append(A);
+        appendPlain();
+        append(A);
+        appendPlain();
+        partition.trim(2);
+
+        assertThatThrownBy(() -> partition.abortedIn(new OffsetRange(0, 4)))
+                .isInstanceOf(OffsetOutOfRangeException.class);
+        assertThat(partition.abortedIn(new OffsetRange(2, 4)).at(2)).isPresent();
+    }
+
+    @Test
+    void aCleaningGetsNoAbortsWhileOneOfItsRecordsIsUndecided() {
+        mark(KIND_BEGIN, A, 1);
+        append(A);
+
+        assertThatThrownBy(() -> partition.abortedIn(new OffsetRange(0, 1)))
+                .hasMessageContaining("beyond the last stable offset 0");
     }
 
     @Test
@@ -180,7 +212,7 @@ final class PartitionTransactionsTest {
         partition.trim(3);
         append(A);
         partition.trim(4);
-        partition.restore(partition.snapshot());
+        partition.restore(partition.snapshot(), 4);
 
         assertThat(partition.readable(new OffsetRange(4, 4))).isEqualTo(new OffsetRange(1, 1));
         assertThat(partition.committedFrom(1).abortedAt(1)).contains(new OffsetRange(1, 4));

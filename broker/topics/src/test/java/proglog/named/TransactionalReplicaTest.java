@@ -3,9 +3,11 @@ package proglog.named;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static proglog.named.LoneReplica.deadline;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,17 +29,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
+import proglog.consensus.jraft.NodeFiles;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
 import proglog.named.v1.JoinRequest;
 import proglog.named.v1.Marker;
+import proglog.named.v1.PartitionTransactionsState;
 import proglog.named.v1.ProducerEpoch;
 import proglog.named.v1.TransactionState;
 import proglog.named.v1.TransactionState.Phase;
+import proglog.storage.DurableFiles;
+import proglog.storage.SealedStore;
 
 /// One replica on the real engine is both the partition and the coordinator's store.
 final class TransactionalReplicaTest {
@@ -163,6 +173,120 @@ final class TransactionalReplicaTest {
         tickUntil("slow", Phase.PHASE_COMPLETE_COMMIT);
         assertThat(replica.clean()).isTrue();
         assertThat(replica.records().keySet()).containsExactly(2L, 4L);
+    }
+
+    @Test
+    void aStateThatHasDroppedAbortsWhichTheFilesStillHaveLetsNothingCopyThem() throws Exception {
+        writeAroundAnAbort();
+        restoreStateOfReplicaCompactedTo(3);
+
+        assertRejectsTheRecords();
+
+        replica.snapshot();
+        close();
+        open();
+        assertRejectsTheRecords();
+
+        restoreBackup();
+        assertRejectsTheRecords();
+
+        var _ = replica.partition().trim(OptionalLong.of(3), deadline());
+        assertThat(replica.clean()).isTrue();
+        assertThat(committedOffsets()).containsExactly(3L);
+    }
+
+    private void assertRejectsTheRecords() throws Exception {
+        Throwable ofCleaner = catchThrowable(replica::clean);
+        Throwable ofReader =
+                catchThrowable(() -> assertThat(committedOffsets()).doesNotContain(1L));
+
+        assertThat(ofReader).isInstanceOf(LogUnavailableException.class);
+        assertThat(ofCleaner).hasMessageContaining("below offset 3 are aborted");
+        assertThat(replica.records()).hasSize(4);
+    }
+
+    @Test
+    void aRestoredBackupHasTheCompactedPartOnWhichItsStateRelies() throws Exception {
+        writeAroundAnAbort();
+        assertThat(replica.clean()).isTrue();
+        write("e", false);
+        write("f", true);
+        replica.snapshot();
+
+        restoreBackup();
+
+        assertThat(committedOffsets()).containsExactly(0L, 2L, 3L, 5L);
+    }
+
+    @Test
+    void aCrashMayLeaveTheCompactedPartOfASnapshotBesideAnOlderLog(@TempDir Path older)
+            throws Exception {
+        write("first", true);
+        close();
+        copyFiles(directory.resolve("log"), older);
+        open();
+        writeAroundAnAbort();
+        assertThat(replica.clean()).isTrue();
+        write("last", true);
+        replica.snapshot();
+        close();
+        Files.copy(replica.compactedFile(), older.resolve(SealedStore.NAME));
+        DurableFiles.deleteDirectory(directory.resolve("log"));
+        copyFiles(older, Files.createDirectory(directory.resolve("log")));
+
+        open();
+
+        replica.await(() -> replica.log().offsets().next() == 6);
+        assertThat(committedOffsets()).containsExactly(0L, 1L, 3L, 4L, 5L);
+    }
+
+    private void writeAroundAnAbort() {
+        write("a", true);
+        write("b", false);
+        write("c", true);
+        write("d", true);
+    }
+
+    private void restoreStateOfReplicaCompactedTo(long offset) throws IOException {
+        Map<Byte, byte[]> sections = replica.state().snapshot();
+        var transactions = PartitionTransactionsState.parseFrom(sections.get(CommandKind.MARKER));
+        sections.put(
+                CommandKind.MARKER,
+                transactions.toBuilder().clearAborted().setForgotten(offset).build().toByteArray());
+        replica.state().restore(sections);
+    }
+
+    private void restoreBackup() throws IOException {
+        NodeFiles files = new NodeFiles(directory);
+        String cluster = files.clusterId();
+        ClusterNode self = replica.log().consensus().nodes().getFirst();
+        close();
+        Path linked = Files.createDirectory(directory.resolve("linked"));
+        var _ = files.linkSnapshot(linked);
+        directory = directory.resolve("restored");
+        NodeFiles restored = new NodeFiles(directory);
+        copyFiles(linked, restored.beginRestore());
+        var _ = restored.finishRestore(ConsensusConfig.of(self, directory), cluster);
+        open();
+    }
+
+    private static void copyFiles(Path source, Path target) throws IOException {
+        try (var files = Files.newDirectoryStream(source)) {
+            for (Path file : files) {
+                Files.copy(file, target.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    private List<Long> committedOffsets() throws InterruptedException {
+        List<Long> offsets = new ArrayList<>();
+        CommittedLog committed = new CommittedLog(replica.log(), replica.partition());
+        try (LogCursor cursor = committed.follow(replica.log().offsets().first())) {
+            while (cursor.isReady()) {
+                offsets.add(cursor.next().offset());
+            }
+        }
+        return offsets;
     }
 
     @Test
