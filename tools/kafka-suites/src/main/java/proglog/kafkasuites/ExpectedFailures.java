@@ -23,7 +23,7 @@ record ExpectedFailures(List<Entry> entries) {
 
     /// @param test a method with all its tests, or one of them, such as `…testCommit[2]`
     /// @param place the file and the line at which the test must fail; empty for any
-    /// @param isRun false for a method that would only wait for its timeout
+    /// @param isRun false for a method that would only wait, or whose result is a race
     record Entry(String test, Reason reason, String place, boolean isRun) {
 
         boolean explains(Result failure) {

@@ -34,8 +34,8 @@ public final class Main implements Callable<Integer> {
                             + " TransactionsTest.testBasicTransactions; by default all suites")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--jobs", description = "how many tests run at a time; by default 3")
-    private int jobs = 3;
+    @Option(names = "--jobs", description = "how many tests run at a time; by default 4")
+    private int jobs = 4;
 
     @Option(names = "--help", usageHelp = true, description = "shows this help")
     boolean wantsHelp;
