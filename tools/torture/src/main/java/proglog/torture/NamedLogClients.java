@@ -121,6 +121,9 @@ final class NamedLogClients {
                                 .map(node -> new InetSocketAddress(node.host(), KafkaClients.PORT))
                                 .toList(),
                         KafkaSocket.tls(client).getSocketFactory(),
+                        new CommittedReplicas(
+                                cluster.voters().stream().map(TortureNode::number).toList(),
+                                context.connections()),
                         settings.timing().pause().multipliedBy(2).plusMillis(100),
                         settings.seed(),
                         new RunHarness(context, violations));

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,11 +28,25 @@ record Topics(Map<String, Object> settings) {
     static final String INPUT = "inputs";
     static final List<TopicPartition> INPUTS = partitions(INPUT, 3);
     static final List<TopicPartition> RESULTS = partitions("results", 2);
+    static final List<TopicPartition> COMPACTED = partitions("compacted-inputs", 12);
     static final List<TopicPartition> ALL =
-            Stream.concat(INPUTS.stream(), RESULTS.stream()).toList();
+            Stream.of(INPUTS, RESULTS, COMPACTED).flatMap(List::stream).toList();
 
     static final Duration POLL = Duration.ofMillis(200);
     static final Duration CALL = Duration.ofSeconds(5);
+
+    private static final Map<String, String> KEEPS = Map.of("retention.bytes", "-1");
+    private static final Map<String, String> COMPACTS =
+            Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "1000");
+    private static final Duration TURN = Duration.ofSeconds(2);
+    private static final int BUSY = 3;
+
+    /// One of the compacted partitions that are written at the time `nanos`. The others are quiet,
+    /// so that a follower's waiting entries can catch up with a snapshot.
+    static TopicPartition busyCompacted(long nanos, Random random) {
+        long turn = nanos / TURN.toNanos() + random.nextInt(BUSY);
+        return COMPACTED.get(Math.floorMod(turn, COMPACTED.size()));
+    }
 
     private static List<TopicPartition> partitions(String topic, int count) {
         return IntStream.range(0, count).mapToObj(i -> new TopicPartition(topic, i)).toList();
@@ -39,17 +54,19 @@ record Topics(Map<String, Object> settings) {
 
     void create() throws IOException, InterruptedException {
         try (Admin admin = Admin.create(settings)) {
-            create(admin, INPUTS);
-            create(admin, RESULTS);
+            create(admin, INPUTS, KEEPS);
+            create(admin, RESULTS, KEEPS);
+            create(admin, COMPACTED, COMPACTS);
         }
     }
 
-    private static void create(Admin admin, List<TopicPartition> partitions)
+    private static void create(
+            Admin admin, List<TopicPartition> partitions, Map<String, String> configs)
             throws IOException, InterruptedException {
         String name = partitions.getFirst().topic();
         NewTopic topic =
                 new NewTopic(name, Optional.of(partitions.size()), Optional.empty())
-                        .configs(Map.of("retention.bytes", "-1"));
+                        .configs(configs);
         try {
             admin.createTopics(List.of(topic)).all().get();
         } catch (ExecutionException failure) {

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.apache.kafka.common.TopicPartition;
@@ -23,7 +25,7 @@ public final class TransactionLoad {
     public static final int PARTITIONS = Topics.ALL.size();
 
     private static final int WRITERS_PER_PROTOCOL = 2;
-    private static final int MOST_WRITES = 8; // of a writer's transaction
+    private static final int MOST_WRITES = 8; // to the inputs, in a writer's transaction
     private static final int SMALL_BYTES = 100; // two records: several batches are in flight
     private static final int MOST_REPORTED = 5; // violations of one promise
     private static final List<String> CODECS = List.of("none", "gzip", "lz4", "zstd");
@@ -34,6 +36,7 @@ public final class TransactionLoad {
     private final Topics topics;
     private final List<InetSocketAddress> nodes;
     private final SocketFactory sockets;
+    private final Replicas replicas;
     private final Duration pause;
     private final Random random;
     private final Harness harness;
@@ -44,24 +47,27 @@ public final class TransactionLoad {
     /// @param settings those of a client that talks to the nodes directly
     /// @param nodes the addresses of the nodes' Kafka ports
     /// @param sockets makes connections to those ports
+    /// @param replicas reads each node's own replicas
     /// @param pause the average time for which a transaction stays open and idle
     public TransactionLoad(
             Map<String, Object> settings,
             List<InetSocketAddress> nodes,
             SocketFactory sockets,
+            Replicas replicas,
             Duration pause,
             long seed,
             Harness harness) {
         this.topics = new Topics(Map.copyOf(settings));
         this.nodes = List.copyOf(nodes);
         this.sockets = sockets;
+        this.replicas = replicas;
         this.pause = pause;
         this.random = new Random(seed);
         this.harness = harness;
         this.recorder = new Recorder(harness);
     }
 
-    /// Creates the topics of the inputs and of the results.
+    /// Creates the topics of the inputs and of the results, and the compacted topic.
     public void createTopics() throws IOException, InterruptedException {
         topics.create();
     }
@@ -69,6 +75,9 @@ public final class TransactionLoad {
     /// Runs the clients until the faults are over, lets them finish, and reports each violation.
     public void run() throws IOException, InterruptedException {
         var faults = new RequestFaults(fork(), pause.multipliedBy(3), harness);
+        Map<Integer, ReplicaScans> scans = new TreeMap<>();
+        replicas.nodes()
+                .forEach(node -> scans.put(node, new ReplicaScans(replicas, node, recorder)));
         Optional<TransactionHistory.End> end;
         try (Proxy old = new Proxy(sockets, Protocol.OLD, faults);
                 Proxy current = new Proxy(sockets, Protocol.KIP_890, faults);
@@ -82,6 +91,8 @@ public final class TransactionLoad {
                     "reader of small fetches",
                     Map.of("max.partition.fetch.bytes", 4 * SMALL_BYTES),
                     readers);
+            scans.forEach(
+                    (node, own) -> readers.start("scans of node " + node, () -> own.run(readers)));
             startProducers("old", old, writers, transformers);
             startProducers("new", current, writers, transformers);
             writers.finish();
@@ -90,12 +101,25 @@ public final class TransactionLoad {
             end = readEnd(watch);
             readers.finish();
         }
+        end.ifPresent(last -> requireWhole(scans, last.log()));
         for (Protocol protocol : Protocol.values()) {
             if (!faults.hasSeen(protocol)) {
                 violated(Promise.PROGRESS, "no producer has run a transaction " + protocol.words());
             }
         }
         report(recorder.history(end));
+    }
+
+    private void requireWhole(Map<Integer, ReplicaScans> scans, List<Seen> log) {
+        Deadline deadline = Deadline.after(PATIENCE);
+        scans.forEach((node, own) -> {
+            List<TopicPartition> incomplete = own.incomplete(log, deadline);
+            if (!incomplete.isEmpty()) {
+                violated(
+                        Promise.PROGRESS,
+                        "node %s does not serve all of %s".formatted(node, incomplete));
+            }
+        });
     }
 
     /// Whether a transaction with results has been committed. Any thread may ask.
@@ -173,12 +197,13 @@ public final class TransactionLoad {
         }
     }
 
-    private static boolean writeOnce(Application writer, Random own) throws InterruptedException {
+    private boolean writeOnce(Application writer, Random own) throws InterruptedException {
         List<Write> writes =
                 Stream.generate(() -> Topics.INPUTS.get(own.nextInt(Topics.INPUTS.size())))
                         .limit(own.nextInt(2, MOST_WRITES + 1))
                         .map(Write::input)
-                        .toList();
+                        .collect(Collectors.toCollection(ArrayList::new));
+        writes.addFirst(Write.input(Topics.busyCompacted(harness.now(), own)));
         return writer.isReady() && writer.transact(writes, Optional.empty());
     }
 

@@ -1,8 +1,9 @@
 /// Runs Kafka's transactions during a run, and checks what they promise.
 ///
 /// Writers put transactions into an input topic. Two consumer groups turn each committed input into
-/// one result in an output topic, with their offsets in the same transaction. Readers follow both
-/// topics with `read_committed`. Each producer talks to the nodes through a proxy that delays and
+/// one result in an output topic, with their offsets in the same transaction. The writers also
+/// write to a compacted topic. Readers follow all three topics with `read_committed`, and others
+/// scan each node's replicas. Each producer talks to the nodes through a proxy that delays and
 /// repeats its requests.
 ///
 /// Start with `TransactionChecker` for the promises. It is a pure function of a
