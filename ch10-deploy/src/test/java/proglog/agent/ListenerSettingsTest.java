@@ -44,7 +44,7 @@ final class ListenerSettingsTest {
                                                 "out://[2001:db8::1]:443,SASL_SSL://:19096",
                                         Setting.KAFKA_PROTOCOL_MAP,
                                                 "in:sasl_plaintext,"
-                                                    + " OUT:SASL_SSL,CONTROLLER:PLAINTEXT")))
+                                                        + " OUT:SASL_SSL,CONTROLLER:PLAINTEXT")))
                 .containsExactly(
                         "KAFKA_PORT SSL_OR_SASL_SSL 192.0.2.7:9091 node.example:9091",
                         "PLAINTEXT PLAINTEXT 192.0.2.7:9092 node.example:9092",

@@ -30,7 +30,7 @@ final class ConsoleNotesTest {
 
         ConsoleNotes.parse(
                         "{\"nodes\": [{\"node\": \"c\", \"unencryptedListeners\": [\"A://c:1\","
-                            + " \"B://c:2\"]}]}")
+                                + " \"B://c:2\"]}]}")
                 .orElseThrow()
                 .print(new PrintWriter(text));
 
