@@ -10,10 +10,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +42,7 @@ import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.Retention;
 
-/// Deleting a log, or lowering its retention, frees a full disk.
+/// What frees room or ends a transaction works on a full disk.
 @Tag("cluster")
 @Tag("external")
 @Timeout(300)
@@ -117,6 +123,49 @@ final class FullDiskTest {
             awaitAppends(client);
             commit(admin, 1);
         }
+    }
+
+    @Test
+    void transactionsEndAndGroupsAndRecordsAreDeletedOnNodesThatAnotherProgramHasFilled()
+            throws Exception {
+        start(NODES);
+        var orders = new TopicPartition("orders", 0);
+        try (Admin admin = kafka.admin("root");
+                var committing = kafka.producer("root", "transactional.id", "commits");
+                var aborting = kafka.producer("root", "transactional.id", "aborts")) {
+            admin.createTopics(List.of(TestKafka.topic("orders", 1))).all().get();
+            commit(admin, 0);
+            for (var producer : List.of(committing, aborting)) {
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("orders", "x".repeat(10_000))).get();
+            }
+            for (Path disk : disks) {
+                takeTheRest(disk);
+            }
+            Background.until(() -> NODES.stream().allMatch(this::isFull));
+
+            committing.commitTransaction();
+            aborting.abortTransaction();
+            admin.deleteConsumerGroupOffsets("billing", Set.of(orders)).all().get();
+            admin.deleteConsumerGroups(List.of("billing")).all().get();
+            Background.until(() -> stableOffset(admin, orders) == 2);
+            admin.deleteRecords(Map.of(orders, RecordsToDelete.beforeOffset(2))).all().get();
+
+            assertThat(admin.listGroups().all().get()).isEmpty();
+            assertThat(NODES).allMatch(this::isFull);
+        }
+    }
+
+    private static long stableOffset(Admin admin, TopicPartition partition) {
+        return admin.listOffsets(
+                        Map.of(partition, OffsetSpec.latest()),
+                        new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                .partitionResult(partition)
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .offset();
     }
 
     // The deletion is far behind the entries for which that node has no room.

@@ -1,15 +1,18 @@
 package proglog.named;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
+import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 
 /// Lets the leaders on a node reject commands for which there is no [DiskSpace], before they are in
-/// Raft's log. There they would wait for room, and a change of the catalogue would wait behind
-/// them. Thread-safe.
+/// Raft's log. There they would wait for room, and what frees room or ends a transaction would wait
+/// behind them. Such commands bypass the admission. Thread-safe.
 final class DiskAdmission {
 
     private static final String OTHERS_ARE_FULL =
@@ -19,6 +22,7 @@ final class DiskAdmission {
     private final AtomicLong inFlight = new AtomicLong(); // bytes, while there is little room
     private final AtomicLong budget = new AtomicLong(); // of the default log, in the same case
     private volatile long followersRoom = DiskSpace.PLENTY_BYTES; // by the disk's watch
+    private volatile Map<String, Long> rooms = Map.of(); // the same; empty while all have room
     private volatile Optional<DiskSpace> disk = Optional.empty(); // set once, by heed
     private volatile Optional<Consensus<?>> defaultLog = Optional.empty(); // set by its start
 
@@ -34,6 +38,11 @@ final class DiskAdmission {
         followersRoom = room;
     }
 
+    /// The nodes that are up have reported `rooms`, by their names.
+    void nodesHave(Map<String, Long> rooms) {
+        this.rooms = rooms.containsValue(0L) ? Map.copyOf(rooms) : Map.of();
+    }
+
     /// What the engine of the default log has started, without this admission.
     Consensus<?> defaultLog() {
         return defaultLog.orElseThrow();
@@ -46,6 +55,24 @@ final class DiskAdmission {
     /// Why there is no room for any append.
     Optional<String> obstacle() {
         return disk.flatMap(DiskSpace::obstacle);
+    }
+
+    /// As [#admit] for a partition. It also rejects a command that cannot be committed without one
+    /// of the `voters` whose disk is full.
+    <R> CompletableFuture<R> admitToPartition(
+            long bytes,
+            Supplier<List<ClusterNode>> voters,
+            Supplier<CompletableFuture<R>> proposal) {
+        Map<String, Long> known = rooms;
+        if (!known.isEmpty()) {
+            List<Long> theirs =
+                    voters.get().stream().map(one -> known.getOrDefault(one.name(), -1L)).toList();
+            if (theirs.contains(0L)
+                    && theirs.stream().filter(room -> room > 0).count() <= theirs.size() / 2) {
+                return rejected(obstacle().orElse(OTHERS_ARE_FULL));
+            }
+        }
+        return admit(bytes, false, proposal);
     }
 
     /// Runs `proposal` of a command of `bytes`, or fails with the reason why there is no room.

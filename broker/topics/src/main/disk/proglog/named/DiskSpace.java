@@ -10,17 +10,22 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps room on the node's disk for the catalogue, because deleting a topic or lowering its
-/// retention is itself an entry in the default log. Thread-safe; only one thread changes the
-/// reserve.
+/// Keeps room on the node's disk for what frees room or ends a transaction, because each of those
+/// is itself an entry in a Raft log. Thread-safe.
 ///
 /// ```text
 ///   | data | room for appends | margin: entries on their way | reserve: the file `reserve` |
 /// ```
 ///
-/// Leaders reject appends that would reach the margin, and partitions' followers wait once half of
-/// the margin is used. The reserve is for a disk that another program has filled. Space released
-/// from the reserve still counts as used, so that no append gets it.
+/// Leaders reject appends that would reach the margin. The reserve is for a disk that another
+/// program has filled. Space released from the reserve still counts as used, so that no leader
+/// admits an append for it. What is in a Raft log already may go further:
+///
+/// | entries | may use |
+/// |---|---|
+/// | of a partition, with records | half of the margin, and one more MiB: they hold up later ones |
+/// | of a partition, without records | the margin, and half of the reserve |
+/// | of the default log, which has the catalogue | everything |
 final class DiskSpace {
 
     /// With less room, the disk is full.
@@ -36,6 +41,9 @@ final class DiskSpace {
     private static final long MAX_MARGIN_BYTES = 64L << 20;
     private static final int MARGINS_OF_A_DISK = 32;
     private static final long MAX_HEADROOM_BYTES = 1L << 30;
+    private static final long OVERDRAFT_BYTES = 1L << 20;
+    private static final long CATALOGUE_BYTES = RESERVE_BYTES / 2;
+    private static final long SLACK_BYTES = 128L << 10; // for whole blocks, and a new segment
     private static final long PLENTY_NANOS = Duration.ofMillis(20).toNanos();
 
     private final File reserve;
@@ -43,7 +51,8 @@ final class DiskSpace {
     private final long margin;
     private final long headroom;
     private volatile boolean isKept; // only ever becomes true
-    private volatile long reserved; // by the thread that changes the reserve
+    private volatile long reserved; // written under the lock
+    private long overdrawn; // by records, since the disk last had room; guarded by this
     private volatile long plentyUntilNanos = System.nanoTime(); // written by any thread
 
     /// @param usable the free bytes of the disk
@@ -100,21 +109,57 @@ final class DiskSpace {
                 .formatted((margin + RESERVE_BYTES) >> 20);
     }
 
-    /// Why a replica of a partition may not write entries of `bytes` now; empty if it may.
+    /// Why a replica of a partition may not write entries of `bytes` now; empty if it may, and then
+    /// there is room for them.
     Optional<String> rejection(long bytes) {
-        return bytes > surplus() + margin / 2 ? Optional.of(rejection()) : Optional.empty();
+        return fits(bytes) || overdraw(bytes) ? Optional.empty() : Optional.of(rejection());
+    }
+
+    /// The same for entries without records.
+    Optional<String> rejectionWithoutRecords(long bytes) {
+        return fits(bytes) || makeRoom(bytes, CATALOGUE_BYTES)
+                ? Optional.empty()
+                : Optional.of(rejection());
+    }
+
+    private boolean fits(long bytes) {
+        return bytes <= surplus() + margin / 2;
+    }
+
+    private synchronized boolean overdraw(long bytes) {
+        if (overdrawn + bytes > OVERDRAFT_BYTES
+                || !makeRoom(bytes, RESERVE_BYTES - OVERDRAFT_BYTES)) {
+            return false;
+        }
+        overdrawn += bytes;
+        return true;
+    }
+
+    // It releases little at a time, because another program may take whatever is free.
+    private synchronized boolean makeRoom(long bytes, long keptBytes) {
+        long left = usable.getAsLong() - bytes;
+        if (left + reserved < keptBytes) {
+            return false;
+        }
+        if (left < SLACK_BYTES) {
+            resize(reserved + left - 2 * SLACK_BYTES);
+        }
+        return true;
     }
 
     /// Keeps a margin from now on, and takes the whole reserve if that leaves the margin free.
-    void keep() {
+    synchronized void keep() {
         isKept = true;
+        if (surplus() >= 0) {
+            overdrawn = 0;
+        }
         if (reserved < RESERVE_BYTES && surplus() >= 0) {
             resize(RESERVE_BYTES);
         }
     }
 
     /// Frees a part of the reserve, unless the disk has room without it.
-    void release() {
+    synchronized void release() {
         if (reserved > 0 && usable.getAsLong() < margin + RESERVE_BYTES) {
             resize(Math.max(0, reserved - LEAST_BYTES));
         }

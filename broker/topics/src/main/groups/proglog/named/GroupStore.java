@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -92,6 +93,20 @@ public final class GroupStore {
     /// The same for a change of members. [Topics#useEpochGroups] must have succeeded.
     public CompletableFuture<?> change(long term, Roster change) {
         return raft.propose(term, CommandKind.command(CommandKind.ROSTERS, change.toByteArray()));
+    }
+
+    /// Whether `command` deletes a group, offsets or members, and adds nothing. A full disk takes
+    /// it. Members count, because only a group without members can be deleted.
+    static boolean onlyDeletes(Bytes command) {
+        if (command.isEmpty()) {
+            return false;
+        }
+        if (command.byteAt(0) == CommandKind.GROUPS) {
+            Group change = State.decode(CommandKind.content(command));
+            return change.getCommitsCount() + change.getGeneration().getMembersCount() == 0;
+        }
+        return command.byteAt(0) == CommandKind.ROSTERS
+                && State.decodeRoster(CommandKind.content(command)).getMembersCount() == 0;
     }
 
     /// Lets descriptions of groups show what only the coordinator knows.
@@ -249,6 +264,14 @@ public final class GroupStore {
             }
         }
 
+        private static Roster decodeRoster(ByteBuffer roster) {
+            try {
+                return Roster.parseFrom(roster);
+            } catch (InvalidProtocolBufferException malformed) {
+                throw new CorruptLogException("a change of a group cannot be read", malformed);
+            }
+        }
+
         void apply(ByteBuffer command) {
             Group change = decode(command);
             if (change.getIsDeleted() || change.hasGeneration()) {
@@ -259,12 +282,7 @@ public final class GroupStore {
 
         /// Applies a change of members. The group's generation gets its time, for the expiry.
         void applyRoster(ByteBuffer command) {
-            Roster change;
-            try {
-                change = Roster.parseFrom(command);
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new CorruptLogException("a change of a group cannot be read", malformed);
-            }
+            Roster change = decodeRoster(command);
             rosters.apply(change);
             var dated =
                     Generation.newBuilder().setProtocolType(CONSUMER).setMillis(change.getMillis());

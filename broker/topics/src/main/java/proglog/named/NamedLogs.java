@@ -139,7 +139,11 @@ public final class NamedLogs implements AutoCloseable {
                         zone,
                         new AtomicBoolean(),
                         network,
-                        new JRaftGroups(config, admission.defaultLog(), disk::rejection),
+                        new JRaftGroups(
+                                config,
+                                admission.defaultLog(),
+                                disk::rejection,
+                                disk::rejectionWithoutRecords),
                         editor,
                         reports,
                         new Listing(),

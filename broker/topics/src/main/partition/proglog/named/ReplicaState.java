@@ -118,9 +118,12 @@ final class ReplicaState implements LogExtension {
     @Override
     public CompletableFuture<OffsetRange> admit(
             long term, Bytes command, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
-        return disk.admit(
+        if (GroupStore.onlyDeletes(command)) {
+            return propose.apply(command);
+        }
+        return disk.admitToPartition(
                 command.length(),
-                false,
+                () -> engine().nodes(),
                 () ->
                         BatchView.of(command)
                                 .map(batch -> admitBatch(term, packed(batch), propose))

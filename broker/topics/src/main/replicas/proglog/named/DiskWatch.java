@@ -2,7 +2,9 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -51,6 +53,7 @@ final class DiskWatch {
             disk.keep();
         }
         node.admission().majorityHas(majoritysRoom());
+        node.admission().nodesHave(rooms());
         if (!node.admission().obstacle().equals(reported)) {
             reported = node.admission().obstacle();
             node.agenda().addAll();
@@ -78,6 +81,12 @@ final class DiskWatch {
         return needed == 0 || rooms.size() < needed
                 ? DiskSpace.PLENTY_BYTES
                 : rooms.get(needed - 1);
+    }
+
+    private Map<String, Long> rooms() {
+        Map<String, Long> rooms = new HashMap<>(Map.of(node.name(), disk.room()));
+        others().forEach(name -> room(name).ifPresent(room -> rooms.put(name, room)));
+        return rooms;
     }
 
     private List<String> others() {

@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.ClusterNode;
 
 /// Which appends a disk of 64 MiB takes. Its margin is 2 MiB, and its reserve 4.
 final class DiskAdmissionTest {
 
     private static final long MIB = 1 << 20;
+    private static final long BLOCK = 4096;
 
     private final File reserve;
     private final DiskSpace disk;
@@ -78,13 +84,65 @@ final class DiskAdmissionTest {
         disk.keep();
         assertThat(usable()).isEqualTo(4 * MIB);
         assertThat(admits(1, true)).isFalse();
-        assertThat(disk.rejection(1)).isPresent();
 
         used = 30 * MIB;
         disk.keep();
 
         assertThat(reserve).hasSize(DiskSpace.RESERVE_BYTES);
         assertThat(admits(MIB, true)).isTrue();
+    }
+
+    // Writes as a replica does, and returns how much it could write.
+    private long writeAll(LongFunction<Optional<String>> rejection) {
+        long before = used;
+        while (rejection.apply(BLOCK).isEmpty()) {
+            assertThat(usable()).isGreaterThanOrEqualTo(BLOCK);
+            used += BLOCK;
+        }
+        return used - before;
+    }
+
+    @Test
+    void afterAnotherProgramRecordsOnTheirWayAndThenOtherEntriesGetAPartOfTheReserve() {
+        disk.keep();
+        used = 60 * MIB;
+
+        assertThat(writeAll(disk::rejection)).isEqualTo(MIB);
+        assertThat(writeAll(disk::rejectionWithoutRecords)).isEqualTo(MIB);
+        assertThat(usable() + reserve.length()).as("for the catalogue").isEqualTo(2 * MIB);
+        assertThat(admits(1, false)).isFalse();
+    }
+
+    @Test
+    void recordsOverdrawOnceEachTimeThatTheDiskFills() {
+        for (int time = 0; time < 2; time++) {
+            used = 58 * MIB;
+            disk.keep();
+
+            assertThat(writeAll(disk::rejection)).isEqualTo(2 * MIB);
+        }
+    }
+
+    private boolean admitsTo(String... voters) {
+        return !admission
+                .admitToPartition(
+                        1,
+                        () ->
+                                Stream.of(voters)
+                                        .map(one -> new ClusterNode(one, "h:1", "h:2"))
+                                        .toList(),
+                        () -> CompletableFuture.completedFuture(1))
+                .isCompletedExceptionally();
+    }
+
+    @Test
+    void aPartitionTakesNothingThatWouldWaitForAFullFollower() {
+        admission.nodesHave(Map.of("a", MIB, "b", MIB, "full", 0L, "full-too", 0L));
+
+        assertThat(admitsTo("a", "b", "full")).isTrue();
+        assertThat(admitsTo("a", "full", "full-too")).isFalse();
+        assertThat(admitsTo("a", "full", "down")).isFalse();
+        assertThat(admitsTo("a", "down", "down-too")).as("no disk is the cause").isTrue();
     }
 
     @Test

@@ -25,11 +25,16 @@ final class WriteRetry {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile Optional<String> obstacle = Optional.empty(); // by the thread of the change
     private volatile Runnable listener = () -> {}; // written when the node starts
-    private volatile LongFunction<Optional<String>> quota = _ -> Optional.empty(); // the same
+    private volatile Quota quota = Quota.NONE; // the same
 
     /// From now on, [#append] asks `quota` why so many bytes may not be written.
-    void limitBy(LongFunction<Optional<String>> quota) {
+    void limitBy(Quota quota) {
         this.quota = quota;
+    }
+
+    /// The same with one `quota` for all entries.
+    void limitBy(LongFunction<Optional<String>> quota) {
+        limitBy(new Quota(quota, quota));
     }
 
     /// Appends `entries` as [#run] does. Beyond the quota it waits as for a full disk, unless they
@@ -37,10 +42,13 @@ final class WriteRetry {
     void append(SegmentedLog log, List<RaftEntry> entries, Retention retention) {
         Batch batch = Batch.of(entries.stream().map(RaftEntry::value).toList());
         long bytes = batch.values().stream().mapToLong(Bytes::length).sum();
+        boolean hasRecords = entries.stream().anyMatch(entry -> entry.header().records() > 0);
         run(
                 log,
                 () -> {
-                    Optional<String> refusal = quota.apply(bytes);
+                    Optional<String> refusal =
+                            (hasRecords ? quota.withRecords() : quota.withoutRecords())
+                                    .apply(bytes);
                     if (refusal.isPresent()
                             && !retention.backlog().exists()
                             && entries.stream().anyMatch(WriteRetry::isCommand)) {

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
@@ -24,7 +23,7 @@ record GroupResources(
         boolean isShared,
         CatchUpThrottle throttle,
         AtomicLong commandBytes,
-        LongFunction<Optional<String>> quota,
+        Quota quota,
         Optional<ControlStreams> control,
         ObjLongConsumer<Runnable> commitTimer,
         Set<Watchdog> stalled) {
@@ -38,14 +37,14 @@ record GroupResources(
                 false,
                 new CatchUpThrottle(config.catchUpRate(), System.nanoTime()),
                 new AtomicLong(),
-                _ -> Optional.empty(),
+                Quota.NONE,
                 network.map(own -> new ControlStreams(own, linger)),
                 SharedTimer::after,
                 ConcurrentHashMap.newKeySet());
     }
 
     /// Of the further groups of the same node.
-    GroupResources shared(LongFunction<Optional<String>> quota) {
+    GroupResources shared(Quota quota) {
         return new GroupResources(
                 true,
                 throttle,

@@ -22,7 +22,7 @@ public final class JRaftGroups {
 
     /// The groups of the node that `node` describes.
     public JRaftGroups(ConsensusConfig node) {
-        this.resources = GroupResources.own(node, Optional.empty()).shared(_ -> Optional.empty());
+        this.resources = GroupResources.own(node, Optional.empty()).shared(Quota.NONE);
     }
 
     /// The same beside the node's own group `cluster`, whose rate of catching up they share.
@@ -31,11 +31,20 @@ public final class JRaftGroups {
     /// a full disk, but it still elects leaders and enforces its retention.
     public JRaftGroups(
             ConsensusConfig node, Consensus<?> cluster, LongFunction<Optional<String>> quota) {
+        this(node, cluster, quota, quota);
+    }
+
+    /// The same with a quota of its own for entries without records.
+    public JRaftGroups(
+            ConsensusConfig node,
+            Consensus<?> cluster,
+            LongFunction<Optional<String>> withRecords,
+            LongFunction<Optional<String>> withoutRecords) {
         GroupResources own =
                 cluster instanceof JRaftConsensus<?> raft
                         ? raft.resources()
                         : GroupResources.own(node, Optional.empty());
-        this.resources = own.shared(quota);
+        this.resources = own.shared(new Quota(withRecords, withoutRecords));
     }
 
     /// The engine of a group on a [PeerNetwork#group].

@@ -96,6 +96,19 @@ final class WriteRetryTest {
     }
 
     @Test
+    void entriesWithoutRecordsHaveAQuotaOfTheirOwn() {
+        try (RaftLog log = Logs.open(directory)) {
+            log.retry().limitBy(new Quota(_ -> Optional.of("no records"), _ -> Optional.empty()));
+            log.retry().stop(); // so that a wait fails
+
+            log.append(List.of(Logs.data(1, 1, 0, 0, 100)));
+
+            assertThatThrownBy(() -> Logs.append(log, 1, 1)).hasMessage("no records");
+            assertThat(log.nextIndex()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void retriesEndWhenTheNodeStops() throws Exception {
         try (RaftLog log = Logs.open(directory)) {
             block(log);
