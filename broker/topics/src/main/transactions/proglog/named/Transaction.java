@@ -15,12 +15,16 @@ import proglog.named.v1.TransactionState.Phase;
 /// [RejectedException] whose reason names one of Kafka's errors. Immutable.
 ///
 /// ```text
-///             first partition       EndTxn, timeout,        each partition has
-///             or group              or a new producer       the marker
-///   Empty ───────────────▶ Ongoing ───────────────▶ Prepare… ───────────────▶ Complete…
-///                             ▲                                                  │
-///                             └──────────────── the next number ─────────────────┘
+///         InitProducerId    first partition    EndTxn               each partition
+///                           or group                                has the marker
+///   Dead ──────────▶ Empty ─────────▶ Ongoing ───▶ PrepareCommit ─────────▶ CompleteCommit
+///                                        │
+///                                        └───────▶ PrepareAbort ──────────▶ CompleteAbort
+///                                 EndTxn, the timeout, or a new producer
 /// ```
+///
+/// The phases have Kafka's names. A complete id goes on as an `Empty` one does, and either is
+/// `Dead` again when it expires.
 ///
 /// Each transaction of an id has a *number*, which its markers carry, and a transaction begins only
 /// when the one before is complete. Before a partition's leader takes a producer's first batch, it
@@ -43,6 +47,9 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     private static final Duration EXPIRY = Duration.ofDays(7); // as in Kafka
     private static final int LAST_EPOCH = Short.MAX_VALUE - 1; // as in Kafka
 
+    /// Kafka's name for the phase of an id that is unknown, or is being deleted.
+    static final Phase DEAD = Phase.PHASE_UNSPECIFIED;
+
     static boolean isOngoing(TransactionState state) {
         return state.getPhase() == Phase.PHASE_ONGOING;
     }
@@ -57,11 +64,17 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     static Marker marker(TransactionState state) {
         return Marker.newBuilder()
                 .setKind(
-                        isOngoing(state)
-                                ? Marker.Kind.KIND_BEGIN
-                                : hasOutcome(state, true)
-                                        ? Marker.Kind.KIND_COMMIT
-                                        : Marker.Kind.KIND_ABORT)
+                        switch (state.getPhase()) {
+                            case PHASE_ONGOING -> Marker.Kind.KIND_BEGIN;
+                            case PHASE_PREPARE_COMMIT, PHASE_COMPLETE_COMMIT ->
+                                    Marker.Kind.KIND_COMMIT;
+                            case PHASE_PREPARE_ABORT,
+                                    PHASE_COMPLETE_ABORT,
+                                    PHASE_EMPTY,
+                                    PHASE_UNSPECIFIED,
+                                    UNRECOGNIZED ->
+                                    Marker.Kind.KIND_ABORT;
+                        })
                 .setId(state.getId())
                 .setProducer(state.getWriter())
                 .setNumber(state.getNumber())
@@ -69,19 +82,11 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
                 .build();
     }
 
-    private static boolean hasOutcome(TransactionState state, boolean commits) {
-        return switch (state.getPhase()) {
-            case PHASE_PREPARE_COMMIT, PHASE_COMPLETE_COMMIT -> commits;
-            case PHASE_PREPARE_ABORT, PHASE_COMPLETE_ABORT -> !commits;
-            case PHASE_UNSPECIFIED, PHASE_EMPTY, PHASE_ONGOING, UNRECOGNIZED -> false;
-        };
-    }
-
     /// The prepared `state` once each partition has its marker.
     static TransactionState completed(TransactionState state) {
         return state.toBuilder()
                 .setPhase(
-                        hasOutcome(state, true)
+                        state.getPhase() == Phase.PHASE_PREPARE_COMMIT
                                 ? Phase.PHASE_COMPLETE_COMMIT
                                 : Phase.PHASE_COMPLETE_ABORT)
                 .clearPartitions()
@@ -123,7 +128,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
 
     // After a restore or a recovery, epochs and numbers may have been used before.
     private boolean isLive() {
-        return state.getPhase() != Phase.PHASE_UNSPECIFIED && state.getLogEpoch() == logEpoch;
+        return state.getPhase() != DEAD && state.getLogEpoch() == logEpoch;
     }
 
     private boolean isPrevious(ProducerEpoch producer) {
@@ -214,33 +219,50 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     ///
     /// @param bumps whether the producer expects a new epoch, as in KIP-890
     TransactionState end(ProducerEpoch producer, boolean commits, boolean bumps) {
+        Phase decision = commits ? Phase.PHASE_PREPARE_COMMIT : Phase.PHASE_PREPARE_ABORT;
         if (isPrevious(producer)) {
             // A producer that is told of an invalid state gives up, while a fenced one starts over.
             if (state.getPhase() == Phase.PHASE_EMPTY
                     || (state.getIsForced() && (commits || !bumps))) {
                 throw fenced();
             }
-            return retried(commits);
+            return retried(decision);
         }
         requireOwner(producer);
-        if (isOngoing(state)) {
-            return (bumps ? withNewEpoch(true) : state.toBuilder())
-                    .setPhase(commits ? Phase.PHASE_PREPARE_COMMIT : Phase.PHASE_PREPARE_ABORT)
-                    .build();
-        }
-        if (!bumps) {
-            return retried(commits);
-        }
-        requireComplete();
-        if (commits) {
+        return switch (state.getPhase()) {
+            case PHASE_ONGOING ->
+                    (bumps ? withNewEpoch(true) : state.toBuilder()).setPhase(decision).build();
+            case PHASE_PREPARE_COMMIT, PHASE_PREPARE_ABORT -> {
+                if (bumps) {
+                    throw concurrent();
+                }
+                yield retried(decision);
+            }
+            case PHASE_EMPTY,
+                    PHASE_COMPLETE_COMMIT,
+                    PHASE_COMPLETE_ABORT,
+                    PHASE_UNSPECIFIED,
+                    UNRECOGNIZED ->
+                    bumps ? endWithoutTransaction(decision) : retried(decision);
+        };
+    }
+
+    private TransactionState endWithoutTransaction(Phase decision) {
+        if (decision == Phase.PHASE_PREPARE_COMMIT) {
             throw invalid("the producer has no transaction to commit");
         }
         // The producer's first batch may be on its way. The new epoch fences that batch.
         return begun(withNewEpoch(true)).setPhase(Phase.PHASE_COMPLETE_ABORT).build();
     }
 
-    private TransactionState retried(boolean commits) {
-        if (!hasOutcome(state, commits)) {
+    private TransactionState retried(Phase decision) {
+        Phase decided =
+                switch (state.getPhase()) {
+                    case PHASE_COMPLETE_COMMIT -> Phase.PHASE_PREPARE_COMMIT;
+                    case PHASE_COMPLETE_ABORT -> Phase.PHASE_PREPARE_ABORT;
+                    case Phase other -> other;
+                };
+        if (decided != decision) {
             throw invalid("the producer's last transaction has another outcome, or there is none");
         }
         return state;
@@ -259,7 +281,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
 
     private void requireOwner(ProducerEpoch producer) {
         boolean isKnown = producer.getId() == state.getProducer().getId() || isPrevious(producer);
-        if (state.getPhase() == Phase.PHASE_UNSPECIFIED || (isLive() && !isKnown)) {
+        if (state.getPhase() == DEAD || (isLive() && !isKnown)) {
             throw new RejectedException(
                     "INVALID_PRODUCER_ID_MAPPING",
                     "the transactional id has expired, or has another producer id: create a new"
@@ -272,9 +294,13 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
 
     private void requireComplete() {
         if (isPrepared(state)) {
-            throw new RejectedException(
-                    CONCURRENT, "a partition has not ended the last transaction yet; retry");
+            throw concurrent();
         }
+    }
+
+    private static RejectedException concurrent() {
+        return new RejectedException(
+                CONCURRENT, "a partition has not ended the last transaction yet; retry");
     }
 
     private static RejectedException fenced() {

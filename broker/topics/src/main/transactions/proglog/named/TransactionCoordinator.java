@@ -28,7 +28,6 @@ import proglog.grpc.RejectedException;
 import proglog.named.v1.JoinRequest;
 import proglog.named.v1.Marker;
 import proglog.named.v1.TransactionState;
-import proglog.named.v1.TransactionState.Phase;
 import proglog.security.LogText;
 
 /// Applies the rules of [Transaction] on the leader of `kafka:groups`. Thread-safe; one thread
@@ -187,7 +186,7 @@ final class TransactionCoordinator {
                         .setRevision(before.getRevision() + 1)
                         .setMillis(host.clock().millis())
                         .build();
-        boolean isNew = before.getPhase() == Phase.PHASE_UNSPECIFIED;
+        boolean isNew = before.getPhase() == Transaction.DEAD;
         boolean grows = isNew || Transaction.isOngoing(next);
         if (grows) {
             requireRoom(next, isNew);
@@ -201,7 +200,7 @@ final class TransactionCoordinator {
         if (Transaction.isPrepared(now)) {
             var _ = deliveries.of(now);
         }
-        boolean isDeleted = next.getPhase() == Phase.PHASE_UNSPECIFIED && now.getRevision() == 0;
+        boolean isDeleted = next.getPhase() == Transaction.DEAD && now.getRevision() == 0;
         return now.equals(next) || isDeleted ? Optional.of(now) : Optional.empty();
     }
 
@@ -349,7 +348,7 @@ final class TransactionCoordinator {
     /// Deletes the ids that have expired.
     void sweep() {
         for (TransactionState state : store.all()) {
-            if (rules(state).expire().getPhase() == Phase.PHASE_UNSPECIFIED) {
+            if (rules(state).expire().getPhase() == Transaction.DEAD) {
                 var _ = change(state.getId(), Transaction::expire, Deadline.never());
             }
         }

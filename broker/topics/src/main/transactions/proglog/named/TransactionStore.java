@@ -90,8 +90,7 @@ final class TransactionStore {
         } else {
             beganNanos.putIfAbsent(next.getId(), System.nanoTime());
         }
-        all.compute(
-                next.getId(), (_, _) -> next.getPhase() == Phase.PHASE_UNSPECIFIED ? null : next);
+        all.compute(next.getId(), (_, _) -> next.getPhase() == Transaction.DEAD ? null : next);
         unfinished.compute(
                 next.getId(),
                 (_, _) ->
@@ -99,7 +98,7 @@ final class TransactionStore {
     }
 
     private static long bytes(TransactionState state) {
-        return state.getPhase() == Phase.PHASE_UNSPECIFIED
+        return state.getPhase() == Transaction.DEAD
                 ? 0
                 : BYTES_OF_AN_ID + 3L * state.getSerializedSize();
     }
