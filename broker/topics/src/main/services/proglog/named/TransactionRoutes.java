@@ -64,7 +64,7 @@ final class TransactionRoutes extends TransactionCallsGrpc.TransactionCallsImplB
                         state.history().epoch(),
                         producerIds,
                         InstantSource.system(),
-                        TransactionCoordinator.MAX_BYTES),
+                        TransactionRoom.MAX_BYTES),
                 state.transactionalIds(),
                 new Deliveries(this::deliver));
     }

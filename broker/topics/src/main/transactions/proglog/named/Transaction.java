@@ -24,7 +24,7 @@ import proglog.named.v1.TransactionState.Phase;
 /// ```
 ///
 /// The phases have Kafka's names. A complete id goes on as an `Empty` one does, and either is
-/// `Dead` again when it expires.
+/// `Dead` again when it expires or is evicted.
 ///
 /// Each transaction of an id has a *number*, which its markers carry, and a transaction begins only
 /// when the one before is complete. Before a partition's leader takes a producer's first batch, it
@@ -45,6 +45,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     // A partition remembers a producer's sequence for a day, which must outlast its transaction.
     private static final Duration MAX_TIMEOUT = Duration.ofHours(12);
     private static final Duration EXPIRY = Duration.ofDays(7); // as in Kafka
+    private static final Duration LEAST_IDLE = Duration.ofMinutes(1);
     private static final int LAST_EPOCH = Short.MAX_VALUE - 1; // as in Kafka
 
     /// Kafka's name for the phase of an id that is unknown, or is being deleted.
@@ -171,9 +172,22 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
 
     /// Deletes the id if it has been idle for a week.
     TransactionState expire() {
-        return !isOngoing(state)
-                        && !isPrepared(state)
-                        && millis - state.getMillis() >= EXPIRY.toMillis()
+        return deletedAfter(EXPIRY.toMillis());
+    }
+
+    /// Deletes the id to make room, unless its producer may still need it.
+    ///
+    /// After a failure, Flink's sink commits the transactions of its last checkpoint again, and
+    /// cannot start if their ids are unknown. It has to be back within their timeout in any case,
+    /// because one that it had not committed would be aborted.
+    TransactionState evict() {
+        long recovery =
+                state.getPhase() == Phase.PHASE_COMPLETE_COMMIT ? state.getTimeoutMillis() : 0;
+        return deletedAfter(Math.max(LEAST_IDLE.toMillis(), recovery));
+    }
+
+    private TransactionState deletedAfter(long idleMillis) {
+        return !isOngoing(state) && !isPrepared(state) && millis - state.getMillis() >= idleMillis
                 ? TransactionState.newBuilder().setId(state.getId()).build()
                 : state;
     }

@@ -43,32 +43,29 @@ import proglog.security.LogText;
 /// therefore waits for a barrier and is judged again.
 final class TransactionCoordinator {
 
-    /// The memory for transactional ids, beyond which a new id is rejected.
-    static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
-
-    /// The limit of one transaction's partitions and offsets.
-    static final int MAX_TRANSACTION_BYTES = 1 << 20;
-
     private static final Logger logger = LoggerFactory.getLogger(TransactionCoordinator.class);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration COMPLETION = Duration.ofSeconds(2); // then the client retries
     private static final Duration SWEEP = Duration.ofMinutes(1);
+    private static final Duration EVICTION = Duration.ofSeconds(1);
     private static final int LOCKS = 4096;
     private static final String SWEEPING = ""; // is no transactional id
 
     private final Host host;
     private final TransactionStore store;
     private final Deliveries deliveries;
+    private final TransactionRoom room;
     private final Striped<Lock> locks = Striped.lazyWeakLock(LOCKS);
     private final Set<String> busy = ConcurrentHashMap.newKeySet(); // ids that a tick has taken up
     private Map<Marker, Deadline> timeouts = Map.of(); // by tick
     private Deadline sweep = Deadline.after(SWEEP); // by tick
+    private Deadline eviction = Deadline.after(Duration.ZERO); // by tick
 
     /// What the coordinator needs from its replica and its node.
     ///
     /// @param raft rejects proposals on a full disk
     /// @param engine the same group, without that check
-    /// @param maxBytes see [#MAX_BYTES]
+    /// @param maxBytes see [TransactionRoom#MAX_BYTES]
     record Host(
             Consensus<?> raft,
             Consensus<?> engine,
@@ -84,6 +81,7 @@ final class TransactionCoordinator {
         this.host = host;
         this.store = store;
         this.deliveries = deliveries;
+        this.room = new TransactionRoom(store, host.maxBytes());
     }
 
     private Transaction rules(TransactionState state) {
@@ -188,8 +186,10 @@ final class TransactionCoordinator {
                         .build();
         boolean isNew = before.getPhase() == Transaction.DEAD;
         boolean grows = isNew || Transaction.isOngoing(next);
-        if (grows) {
-            requireRoom(next, isNew);
+        if (isNew) {
+            room.requireForId();
+        } else if (grows) {
+            room.requireFor(next);
         }
         Bytes command = CommandKind.command(CommandKind.TRANSACTIONS, next.toByteArray());
         var _ =
@@ -202,21 +202,6 @@ final class TransactionCoordinator {
         }
         boolean isDeleted = next.getPhase() == Transaction.DEAD && now.getRevision() == 0;
         return now.equals(next) || isDeleted ? Optional.of(now) : Optional.empty();
-    }
-
-    private void requireRoom(TransactionState next, boolean isNew) {
-        if (next.getSerializedSize() > MAX_TRANSACTION_BYTES) {
-            throw new RejectedException(
-                    "POLICY_VIOLATION",
-                    "the partitions and offsets of a transaction are limited to %s bytes: commit more often"
-                            .formatted(MAX_TRANSACTION_BYTES));
-        }
-        if (store.bytes() > (isNew ? 1 : 2) * host.maxBytes()) {
-            throw new RejectedException(
-                    "POLICY_VIOLATION",
-                    "transactional ids take %s bytes, and each is kept for a week after its last use: reuse ids, or raise -Xmx"
-                            .formatted(store.bytes()));
-        }
     }
 
     /// The marker that begins the producer's transaction in the partitions of `request`.
@@ -271,7 +256,7 @@ final class TransactionCoordinator {
         return store.all().stream().map(deliveries::settled).toList();
     }
 
-    /// Begins what is due: deliveries, aborts after a timeout, and the expiry of idle ids.
+    /// Begins what is due: deliveries, aborts after a timeout, and the deletion of idle ids.
     void tick() {
         Map<Marker, Deadline> running = new HashMap<>();
         for (TransactionState state : store.unfinished()) {
@@ -294,6 +279,9 @@ final class TransactionCoordinator {
         deliveries.retain(store.unfinished());
         if (sweep.hasPassed()) {
             sweep = Deadline.after(SWEEP);
+            inBackground(SWEEPING, this::sweep);
+        } else if (eviction.hasPassed() && room.isCrowded()) {
+            eviction = Deadline.after(EVICTION);
             inBackground(SWEEPING, this::sweep);
         }
     }
@@ -345,12 +333,9 @@ final class TransactionCoordinator {
         }
     }
 
-    /// Deletes the ids that have expired.
+    /// Deletes the ids that have expired, and evicts others if room is short.
     void sweep() {
-        for (TransactionState state : store.all()) {
-            if (rules(state).expire().getPhase() == Transaction.DEAD) {
-                var _ = change(state.getId(), Transaction::expire, Deadline.never());
-            }
-        }
+        new IdleIds(store, room, this::rules, (id, rule) -> change(id, rule, Deadline.never()))
+                .sweep();
     }
 }

@@ -26,7 +26,8 @@ final class TransactionStore {
     private final Map<String, TransactionState> all = new ConcurrentHashMap<>();
     private final Map<String, TransactionState> unfinished = new ConcurrentHashMap<>();
     private final Map<String, Long> beganNanos = new ConcurrentHashMap<>(); // of ongoing ones
-    private volatile long bytes; // written by the thread that applies
+    private volatile long finishedBytes; // written by the thread that applies
+    private volatile long unfinishedBytes; // the same
 
     /// @param groups applies the offsets of a committed transaction to their group
     TransactionStore(Consumer<Group> groups) {
@@ -54,9 +55,14 @@ final class TransactionStore {
         return beganNanos.getOrDefault(id, System.nanoTime());
     }
 
-    /// About how much memory all ids take.
-    long bytes() {
-        return bytes;
+    /// About how much memory the [#unfinished] ids take.
+    long unfinishedBytes() {
+        return unfinishedBytes;
+    }
+
+    /// The same for all other ids.
+    long finishedBytes() {
+        return finishedBytes;
     }
 
     // The offsets move first: a reader that finds none pending then finds them in the group.
@@ -83,21 +89,31 @@ final class TransactionStore {
     }
 
     private void put(TransactionState next) {
-        long total = bytes + bytes(next) - bytes(find(next.getId()));
-        bytes = total;
+        count(find(next.getId()), next);
         if (!Transaction.isOngoing(next)) {
             beganNanos.remove(next.getId());
         } else {
             beganNanos.putIfAbsent(next.getId(), System.nanoTime());
         }
         all.compute(next.getId(), (_, _) -> next.getPhase() == Transaction.DEAD ? null : next);
-        unfinished.compute(
-                next.getId(),
-                (_, _) ->
-                        Transaction.isOngoing(next) || Transaction.isPrepared(next) ? next : null);
+        unfinished.compute(next.getId(), (_, _) -> isUnfinished(next) ? next : null);
     }
 
-    private static long bytes(TransactionState state) {
+    private static boolean isUnfinished(TransactionState state) {
+        return Transaction.isOngoing(state) || Transaction.isPrepared(state);
+    }
+
+    private void count(TransactionState before, TransactionState next) {
+        long ofUnfinished =
+                (isUnfinished(next) ? bytes(next) : 0) - (isUnfinished(before) ? bytes(before) : 0);
+        long unfinishedTotal = unfinishedBytes + ofUnfinished;
+        long finishedTotal = finishedBytes + bytes(next) - bytes(before) - ofUnfinished;
+        unfinishedBytes = unfinishedTotal;
+        finishedBytes = finishedTotal;
+    }
+
+    /// About how much memory the id with `state` takes.
+    static long bytes(TransactionState state) {
         return state.getPhase() == Transaction.DEAD
                 ? 0
                 : BYTES_OF_AN_ID + 3L * state.getSerializedSize();
@@ -115,7 +131,8 @@ final class TransactionStore {
         all.clear();
         unfinished.clear();
         beganNanos.clear();
-        bytes = 0;
+        finishedBytes = 0;
+        unfinishedBytes = 0;
         for (InputStream in = new ByteArrayInputStream(snapshot); in.available() > 0; ) {
             put(TransactionState.parseDelimitedFrom(in));
         }

@@ -198,6 +198,28 @@ final class TransactionTest {
                 .isEqualTo(Marker.Kind.KIND_ABORT);
     }
 
+    private boolean isEvictedAfter(Duration idle) {
+        Transaction later =
+                new Transaction(
+                        state, state.getMillis() + idle.toMillis(), 0, ids::incrementAndGet);
+        return later.evict().getPhase() == Transaction.DEAD;
+    }
+
+    @Test
+    void aCommitCanBeRepeatedForItsTimeoutBeforeItsIdIsEvicted() {
+        producer = apply(one -> one.init(3_600_000, Optional.empty())).getProducer();
+        assertThat(isEvictedAfter(Duration.ofSeconds(59))).isFalse();
+        assertThat(isEvictedAfter(Duration.ofMinutes(1))).isTrue();
+        begin();
+        assertThat(isEvictedAfter(Duration.ofDays(9))).isFalse();
+        var _ = apply(one -> one.end(producer, true, false));
+        assertThat(isEvictedAfter(Duration.ofDays(9))).isFalse();
+        complete();
+
+        assertThat(isEvictedAfter(Duration.ofMinutes(59))).isFalse();
+        assertThat(isEvictedAfter(Duration.ofHours(1))).isTrue();
+    }
+
     @Test
     void onlyAnIdleIdExpires() {
         assertThat(rejection(one -> one.init(0, Optional.empty())))

@@ -37,6 +37,7 @@ import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.NodeFiles;
+import proglog.grpc.RejectedException;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
 import proglog.named.v1.JoinRequest;
@@ -337,7 +338,8 @@ final class TransactionalReplicaTest {
         now = now.plus(Duration.ofDays(7));
         coordinator.sweep();
         assertThat(coordinator.all(deadline())).isEmpty();
-        assertThat(replica.state().transactionalIds().bytes()).isZero();
+        assertThat(replica.state().transactionalIds().finishedBytes()).isZero();
+        assertThat(replica.state().transactionalIds().unfinishedBytes()).isZero();
     }
 
     @Test
@@ -360,12 +362,68 @@ final class TransactionalReplicaTest {
         assertThat(delivered).map(Marker::getKind).containsOnly(Marker.Kind.KIND_ABORT);
     }
 
+    private void init(String id) {
+        var _ = coordinator.change(id, one -> one.init(60_000, Optional.empty()), deadline());
+    }
+
     @Test
-    void aFullCoordinatorRejectsNewIdsAndStillEndsTransactions() {
+    void atTheLimitTheIdsThatHaveBeenIdleLongestMakeRoom() {
+        var _ = begin("open");
+        for (int i = 10; i < 30; i++) {
+            now = now.plusSeconds(1);
+            init("job-" + i);
+        }
+        TransactionStore store = replica.state().transactionalIds();
+        coordinator = coordinator(store.finishedBytes() - 1);
+        coordinator.sweep();
+        assertThatThrownBy(() -> init("billing"))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        rejection ->
+                                assertThat(RejectedException.reasonOf(rejection))
+                                        .contains("COORDINATOR_LOAD_IN_PROGRESS"));
+        init("job-10");
+
+        coordinator.tick(); // from here on, the timeout of "open" runs on the real clock
+        now = now.plus(Duration.ofHours(1));
+        replica.await(() -> {
+            coordinator.tick();
+            return store.all().size() == 18;
+        });
+        init("billing");
+
+        assertThat(store.all())
+                .map(TransactionState::getId)
+                .contains("open", "job-10", "job-14", "billing")
+                .doesNotContain("job-11", "job-12", "job-13");
+    }
+
+    @Test
+    void largeTransactionsLeaveRoomForSmallOnesAndForNewIds() {
+        coordinator = coordinator(100_000);
+        Commit commit = Commit.newBuilder().setMetadata("x".repeat(40_000)).build();
+        Group large = Group.newBuilder().setName("billing").putCommits(7, commit).build();
+        ProducerEpoch first = begin("first");
+        var _ =
+                coordinator.change(
+                        "first", one -> one.commitOffsets(first, large, true), deadline());
+
+        ProducerEpoch second = begin("second");
+
+        assertThatThrownBy(() ->
+                        coordinator.change(
+                                "second",
+                                one -> one.commitOffsets(second, large, true),
+                                deadline()))
+                .hasMessageContaining("open transactions take");
+    }
+
+    @Test
+    void aFullCoordinatorRejectsNewTransactionsAndStillEndsTransactions() {
         ProducerEpoch producer = begin("app");
         coordinator = coordinator(1);
 
-        assertThatThrownBy(() -> begin("other")).hasMessageContaining("reuse ids, or raise -Xmx");
+        assertThatThrownBy(() -> begin("other")).hasMessageContaining("open transactions take");
         TransactionState decided =
                 coordinator.change("app", one -> one.end(producer, true, true), deadline());
         assertThat(decided.getPhase()).isEqualTo(Phase.PHASE_PREPARE_COMMIT);

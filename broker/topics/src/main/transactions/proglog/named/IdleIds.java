@@ -1,0 +1,47 @@
+package proglog.named;
+
+import com.google.common.collect.Lists;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import proglog.Deadline;
+import proglog.named.v1.TransactionState;
+
+/// Deletes idle transactional ids. Thread-safe.
+///
+/// @param change applies a rule to an id under its lock, so an id that was used meanwhile stays
+record IdleIds(
+        TransactionStore store,
+        TransactionRoom room,
+        Function<TransactionState, Transaction> rules,
+        BiConsumer<String, Function<Transaction, TransactionState>> change) {
+
+    private static final int AT_ONCE = 64;
+
+    /// Deletes the ids that have expired, and evicts others if room is short.
+    void sweep() {
+        delete(
+                store.all().stream().filter(deletedBy(Transaction::expire)).toList(),
+                Transaction::expire);
+        delete(room.surplus(deletedBy(Transaction::evict)), Transaction::evict);
+    }
+
+    private Predicate<TransactionState> deletedBy(Function<Transaction, TransactionState> rule) {
+        return state -> rule.apply(rules.apply(state)).getPhase() == Transaction.DEAD;
+    }
+
+    private void delete(List<TransactionState> ids, Function<Transaction, TransactionState> rule) {
+        Executor threads = Thread.ofVirtual().name("log-transaction")::start;
+        for (List<TransactionState> some : Lists.partition(ids, AT_ONCE)) {
+            some.stream()
+                    .map(one ->
+                            CompletableFuture.runAsync(
+                                    () -> change.accept(one.getId(), rule), threads))
+                    .toList()
+                    .forEach(Deadline.never()::await);
+        }
+    }
+}
