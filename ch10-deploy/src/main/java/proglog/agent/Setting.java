@@ -87,6 +87,10 @@ public enum Setting {
             "0",
             "number of partitions of a topic that is created on first use; 0 disables"
                     + " automatic creation"),
+    TRANSACTION_MAX_TIMEOUT(
+            SettingType.TIME,
+            "12h",
+            "longest transaction.timeout.ms that a producer may ask for, from 1s to 12h"),
     START_JOIN_ADDRS(
             SettingType.LIST, "", "addresses of nodes to join: host:port, or dns:///name:port"),
     BOOTSTRAP(

@@ -33,6 +33,7 @@ import proglog.storage.SegmentedLogConfig;
 /// @param kafka the port for Kafka's clients, if any
 /// @param replaceAfter how long a node may be down before its replicas move; zero means never
 /// @param serviceAccount the directory of the pod's Kubernetes token, if any
+/// @param transactionMaxTimeout the longest timeout that a transactional producer may ask for
 public record AgentConfig(
         NodeConfig node,
         InetSocketAddress rpcBind,
@@ -46,7 +47,8 @@ public record AgentConfig(
         int maxLogCopies,
         Optional<KafkaConfig> kafka,
         Duration replaceAfter,
-        Optional<Path> serviceAccount) {
+        Optional<Path> serviceAccount,
+        Duration transactionMaxTimeout) {
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9._]{0,62}";
     private static final String CLUSTER = "[a-zA-Z][a-zA-Z0-9_-]{0,62}";
@@ -115,6 +117,38 @@ public record AgentConfig(
                 Optional.empty());
     }
 
+    /// With the default of `transaction-max-timeout`.
+    public AgentConfig(
+            NodeConfig node,
+            InetSocketAddress rpcBind,
+            AdminPlace admin,
+            Optional<InetSocketAddress> probeBind,
+            TlsFiles server,
+            TlsFiles peer,
+            AccessFiles access,
+            TelemetryConfig telemetry,
+            Duration drainDelay,
+            int maxLogCopies,
+            Optional<KafkaConfig> kafka,
+            Duration replaceAfter,
+            Optional<Path> serviceAccount) {
+        this(
+                node,
+                rpcBind,
+                admin,
+                probeBind,
+                server,
+                peer,
+                access,
+                telemetry,
+                drainDelay,
+                maxLogCopies,
+                kafka,
+                replaceAfter,
+                serviceAccount,
+                SettingType.time(Setting.TRANSACTION_MAX_TIMEOUT.fallback()));
+    }
+
     /// The data directory.
     public Path data() {
         return node.consensus().directory();
@@ -150,7 +184,8 @@ public record AgentConfig(
                 SettingType.capacity(settings.text(Setting.MAX_LOG_COPIES)),
                 SideSettings.kafka(settings, addresses),
                 settings.time(Setting.REPLACE_AFTER),
-                SideSettings.serviceAccount(settings));
+                SideSettings.serviceAccount(settings),
+                SideSettings.transactionMaxTimeout(settings));
     }
 
     private static NodeConfig node(Configuration settings, Addresses addresses) {

@@ -69,6 +69,7 @@ final class Broker {
         BindableService topics =
                 parts.add(logs, NamedLogs::close)
                         .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
+        logs.topics().transactions().limitTimeout(config.transactionMaxTimeout());
         Map<String, String> common = CommonSettings.of(config);
         logs.expectOnAllNodes(() -> common);
         health.addReady("logs", logs::starting);

@@ -48,6 +48,8 @@ final class CommonSettings {
                         values.put(Setting.KAFKA_PLAINTEXT, kafka.isPlaintext());
                     }
                     values.put(Setting.KAFKA_AUTO_CREATE, kafka.autoCreatedPartitions());
+                    values.put(
+                            Setting.TRANSACTION_MAX_TIMEOUT, time(config.transactionMaxTimeout()));
                 });
         Map<String, String> texts = new HashMap<>();
         values.forEach((setting, value) -> texts.put(setting.key(), value.toString()));

@@ -3,6 +3,7 @@ package proglog.agent;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -10,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaListener;
 import proglog.kafka.UsersFile;
+import proglog.named.Transactions;
 import proglog.observability.TelemetryConfig;
 
 /// Reads the settings of what a node can do without: telemetry, Kafka's port and Kubernetes.
@@ -41,6 +43,15 @@ final class SideSettings {
                         listeners,
                         SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
                         Optional.of(usersFile(settings, hasNoAcl))));
+    }
+
+    static Duration transactionMaxTimeout(Configuration settings) {
+        Duration time = settings.time(Setting.TRANSACTION_MAX_TIMEOUT);
+        settings.require(
+                time.toSeconds() >= 1 && time.compareTo(Transactions.LONGEST_TIMEOUT) <= 0,
+                Setting.TRANSACTION_MAX_TIMEOUT,
+                "from 1s to %sh".formatted(Transactions.LONGEST_TIMEOUT.toHours()));
+        return time;
     }
 
     static Optional<Path> serviceAccount(Configuration settings) {

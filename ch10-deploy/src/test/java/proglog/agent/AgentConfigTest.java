@@ -126,6 +126,15 @@ final class AgentConfigTest {
     }
 
     @Test
+    void theLongestTransactionTimeoutIsFromASecondToTwelveHours() throws IOException {
+        assertThat(config(Map.of()).transactionMaxTimeout()).hasHours(12);
+        for (String wrong : List.of("0s", "999ms", "12h1s")) {
+            assertThatThrownBy(() -> config(Map.of(Setting.TRANSACTION_MAX_TIMEOUT, wrong)))
+                    .hasMessageContainingAll("transaction-max-timeout", "from 1s to 12h");
+        }
+    }
+
+    @Test
     void kafkasClientsGetTheHostOfTheOtherClientsByDefault() throws IOException {
         KafkaConfig usual = config(Map.of(Setting.KAFKA_PORT, "9092")).kafka().orElseThrow();
         Map<Setting, String> flags =

@@ -90,6 +90,18 @@ final class DifferingNodeTest {
         assertThat(common(Map.of())).containsEntry("kafka-port", "not set");
     }
 
+    @Test
+    void theLongestTransactionTimeoutCounts() {
+        assertThat(
+                        common(
+                                Map.of(
+                                        Setting.KAFKA_PORT,
+                                        "9092",
+                                        Setting.TRANSACTION_MAX_TIMEOUT,
+                                        "900s")))
+                .containsEntry("transaction-max-timeout", "15m");
+    }
+
     private static Map<String, String> common(Map<Setting, String> flags) {
         return CommonSettings.of(AgentConfig.of(Configuration.withoutFile(flags, Map.of())));
     }

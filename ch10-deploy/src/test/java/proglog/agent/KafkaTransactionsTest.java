@@ -26,6 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -64,6 +65,8 @@ final class KafkaTransactionsTest {
     void start(@TempDir Path folder) throws IOException {
         agents = TestAgents.in(folder);
         kafka = new TestKafka(agents, List.of("a", "b", "c"));
+        List.of("a", "b", "c")
+                .forEach(node -> agents.settings(node).put(Setting.TRANSACTION_MAX_TIMEOUT, "1h"));
         agents.startThree();
         root = agents.connect("root");
         admin = kafka.admin("root");
@@ -98,6 +101,31 @@ final class KafkaTransactionsTest {
                         10);
         producer.initTransactions();
         return producer;
+    }
+
+    @Test
+    void aTimeoutBeyondTheSettingIsRejected() throws Exception {
+        producer(3_600_000).close();
+        try (RawKafka raw = kafka.raw(coordinator(), Optional.of("root"))) {
+            for (int wrong : List.of(0, 3_600_001)) {
+                var init =
+                        new InitProducerIdRequestData()
+                                .setTransactionalId(name)
+                                .setTransactionTimeoutMs(wrong);
+                assertThat(raw.call(init, 4).errorCounts())
+                        .containsOnlyKeys(Errors.INVALID_TRANSACTION_TIMEOUT);
+            }
+        }
+        String id = admin.describeCluster().nodes().get().iterator().next().idString();
+        var broker = new ConfigResource(ConfigResource.Type.BROKER, id);
+        assertThat(
+                        admin.describeConfigs(List.of(broker))
+                                .all()
+                                .get()
+                                .get(broker)
+                                .get("transaction.max.timeout.ms")
+                                .value())
+                .isEqualTo("3600000");
     }
 
     private void write(KafkaProducer<String, String> producer, String value) {

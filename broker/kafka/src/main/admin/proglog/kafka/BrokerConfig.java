@@ -72,7 +72,13 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                 setting(
                         "offsets.topic.replication.factor",
                         replicas,
-                        "Of the partition kafka:groups."));
+                        "Of the partition kafka:groups."),
+                setting(
+                        "transaction.max.timeout.ms",
+                        Math.toIntExact(topics.transactions().maxTimeout().toMillis()),
+                        DevAdvice.choose(
+                                "Set by PROGLOG_TRANSACTION_MAX_TIMEOUT.",
+                                "Set by transaction-max-timeout.")));
     }
 
     private Stream<DescribeConfigsResourceResult> ofListeners() {

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +29,31 @@ import proglog.named.v1.TransactionState;
 /// with a rejection whose [reason][RejectedException#reasonOf] names one of Kafka's errors.
 public final class Transactions {
 
+    /// The greatest [#maxTimeout]. A partition remembers a producer's sequence for a day, which
+    /// must outlast its transaction.
+    public static final Duration LONGEST_TIMEOUT = Duration.ofHours(12);
+
     private final Routes routes;
     private final TransactionRoutes calls;
+    private volatile Duration maxTimeout = LONGEST_TIMEOUT; // set before Kafka's port opens
 
     Transactions(Routes routes, TransactionRoutes calls) {
         this.routes = routes;
         this.calls = calls;
+    }
+
+    /// The longest timeout that a new producer may ask for: Kafka's `transaction.max.timeout.ms`.
+    public Duration maxTimeout() {
+        return maxTimeout;
+    }
+
+    /// Sets [#maxTimeout], which must be from 1 ms to [#LONGEST_TIMEOUT].
+    public void limitTimeout(Duration max) {
+        if (max.toMillis() < 1 || max.compareTo(LONGEST_TIMEOUT) > 0) {
+            throw new IllegalArgumentException(
+                    "the timeout %s is not from 1 ms to %s".formatted(max, LONGEST_TIMEOUT));
+        }
+        maxTimeout = max;
     }
 
     /// Whether all nodes know transactions. Does not block.
@@ -59,6 +79,12 @@ public final class Transactions {
     /// @param present the producer, if it asks for a new epoch
     public ProducerEpoch init(
             String id, int timeoutMillis, Optional<ProducerEpoch> present, Deadline deadline) {
+        if (timeoutMillis <= 0 || timeoutMillis > maxTimeout.toMillis()) {
+            throw new RejectedException(
+                    "INVALID_TRANSACTION_TIMEOUT",
+                    "set transaction.timeout.ms to between 1 and %s, which is the nodes' transaction-max-timeout"
+                            .formatted(maxTimeout.toMillis()));
+        }
         TransactionCoordinator coordinator = calls.coordinator();
         enable(deadline);
         while (true) {

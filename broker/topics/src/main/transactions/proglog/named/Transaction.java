@@ -42,8 +42,6 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     /// The reason for which a request must wait until the transaction before is complete.
     static final String CONCURRENT = "CONCURRENT_TRANSACTIONS";
 
-    // A partition remembers a producer's sequence for a day, which must outlast its transaction.
-    private static final Duration MAX_TIMEOUT = Duration.ofHours(12);
     private static final Duration EXPIRY = Duration.ofDays(7); // as in Kafka
     private static final Duration LEAST_IDLE = Duration.ofMinutes(1);
     private static final int LAST_EPOCH = Short.MAX_VALUE - 1; // as in Kafka
@@ -99,11 +97,6 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     ///
     /// @param present the producer, if it asks for a new epoch and is not a successor
     TransactionState init(int timeoutMillis, Optional<ProducerEpoch> present) {
-        if (timeoutMillis <= 0 || timeoutMillis > MAX_TIMEOUT.toMillis()) {
-            throw new RejectedException(
-                    "INVALID_TRANSACTION_TIMEOUT",
-                    "set transaction.timeout.ms to between 1 and " + MAX_TIMEOUT.toMillis());
-        }
         boolean isRetry = present.filter(this::isPrevious).isPresent();
         if (isLive()
                 && !isRetry

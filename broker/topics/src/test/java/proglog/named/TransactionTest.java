@@ -222,8 +222,6 @@ final class TransactionTest {
 
     @Test
     void onlyAnIdleIdExpires() {
-        assertThat(rejection(one -> one.init(0, Optional.empty())))
-                .isEqualTo("INVALID_TRANSACTION_TIMEOUT");
         millis += Duration.ofDays(7).toMillis();
         begin();
         assertThat(apply(Transaction::expire).getPhase()).isEqualTo(Phase.PHASE_ONGOING);

@@ -82,7 +82,8 @@ final class DevCommand implements Callable<Integer> {
                             Setting.MAX_LOG_COPIES,
                             Setting.RETAIN_AGE,
                             Setting.RETAIN_BYTES,
-                            Setting.SEGMENT_BYTES)
+                            Setting.SEGMENT_BYTES,
+                            Setting.TRANSACTION_MAX_TIMEOUT)
                     .map(Setting::variable)
                     .toList();
 

@@ -39,7 +39,7 @@ import proglog.security.CertsCommand;
                     + " PROGLOG_SNAPSHOT_BYTES, PROGLOG_RETAIN_BYTES, PROGLOG_RETAIN_AGE,"
                     + " PROGLOG_MAX_LOG_COPIES, PROGLOG_KAFKA_PLAINTEXT,"
                     + " PROGLOG_KAFKA_LISTENERS, PROGLOG_KAFKA_ADVERTISED_LISTENERS,"
-                    + " PROGLOG_KAFKA_PROTOCOL_MAP,"
+                    + " PROGLOG_KAFKA_PROTOCOL_MAP, PROGLOG_TRANSACTION_MAX_TIMEOUT,"
                     + " PROGLOG_KAFKA_AUTO_CREATE, PROGLOG_OTLP_ENDPOINT,"
                     + " PROGLOG_TRACE_RATIO, PROGLOG_TRACE_PRODUCE. A new cluster creates"
                     + " Kafka topics on first use, unless PROGLOG_KAFKA_AUTO_CREATE is 0."

@@ -43,6 +43,7 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                     Setting.KAFKA_ADVERTISED_LISTENERS,
                     Setting.KAFKA_PROTOCOL_MAP,
                     Setting.KAFKA_AUTO_CREATE,
+                    Setting.TRANSACTION_MAX_TIMEOUT,
                     Setting.OTLP_ENDPOINT,
                     Setting.TRACE_RATIO,
                     Setting.TRACE_PRODUCE);
