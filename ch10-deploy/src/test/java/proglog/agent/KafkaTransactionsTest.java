@@ -211,6 +211,35 @@ final class KafkaTransactionsTest {
     }
 
     @Test
+    void aDeletionOfAGroupOrOfItsOffsetsIncludesThePendingOnes() throws Exception {
+        var five = new OffsetAndMetadata(5);
+        try (var producer = producer(120_000);
+                var deleted = kafka.consumer("root", "group.id", name);
+                var onlyPending = kafka.consumer("root", "group.id", name + "-new");
+                var shortened = kafka.consumer("root", "group.id", name + "-short")) {
+            deleted.commitSync(Map.of(partition(0), new OffsetAndMetadata(1)));
+            shortened.commitSync(Map.of(partition(0), new OffsetAndMetadata(1)));
+            producer.beginTransaction();
+            for (var consumer : List.of(deleted, onlyPending, shortened)) {
+                producer.sendOffsetsToTransaction(
+                        Map.of(partition(0), five, partition(1), five), consumer.groupMetadata());
+            }
+
+            admin.deleteConsumerGroups(List.of(name, name + "-new")).all().get();
+            admin.deleteConsumerGroupOffsets(name + "-short", Set.of(partition(0))).all().get();
+            producer.commitTransaction();
+
+            assertThat(committed(name)).isEmpty();
+            assertThat(committed(name + "-new")).isEmpty();
+            assertThat(committed(name + "-short")).containsOnlyKeys(partition(1));
+        }
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> committed(String group) throws Exception {
+        return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
+    }
+
+    @Test
     void offsetsAreUnstableUntilTheirTransactionEndsEvenOnANewCoordinator() throws Exception {
         try (var producer = producer(120_000);
                 var consumer = kafka.consumer("root", "group.id", name)) {

@@ -21,6 +21,7 @@ import proglog.consensus.Leadership;
 import proglog.grpc.Parts;
 import proglog.named.GroupStore;
 import proglog.named.Topics;
+import proglog.named.Transactions;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
 import proglog.named.v1.LiveGroup;
@@ -63,6 +64,10 @@ final class Coordinator implements AutoCloseable {
                 BackgroundThread.repeat("kafka-sweep", SWEEP, started::sweep),
                 BackgroundThread::close);
         return started;
+    }
+
+    Optional<Transactions> transactions() {
+        return source.transactions();
     }
 
     /// The groups during one Raft term. Use it only inside [#with].

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.errors.ApiException;
@@ -17,7 +18,8 @@ import proglog.named.v1.GroupDeletion;
 import proglog.security.LogText;
 
 /// Deletes consumer groups and their offsets, for Kafka's port and for `logs.v1.Logs`. A deletion
-/// is checked and proposed in one step, so that no member joins in between. Thread-safe.
+/// is checked and proposed in one step, so that no member joins in between. It includes the offsets
+/// that are pending in transactions. Thread-safe.
 record GroupDeletions(Coordinator coordinator) {
 
     /// Makes a deletion for `logs.v1.Logs`, and fails as its calls do.
@@ -48,9 +50,34 @@ record GroupDeletions(Coordinator coordinator) {
 
     /// Deletes the group `name`, which must have no members.
     void deleteGroup(String name) {
+        Group deletion = Group.newBuilder().setName(name).setIsDeleted(true).build();
+        withPending(deletion, deletePending -> deleteGroup(deletion, deletePending));
+    }
+
+    private void withPending(Group deletion, Consumer<Runnable> deleter) {
+        coordinator
+                .transactions()
+                .ifPresentOrElse(
+                        all ->
+                                all.deleteOffsets(
+                                        deletion, deleter, Deadline.after(Limits.PATIENCE)),
+                        () -> deleter.accept(() -> {}));
+    }
+
+    private boolean hasPending(String name) {
+        return coordinator
+                .transactions()
+                .filter(all -> !all.pendingOffsets(name).isEmpty())
+                .isPresent();
+    }
+
+    private void deleteGroup(Group deletion, Runnable deletePending) {
+        String name = deletion.getName();
         CompletableFuture<?> deleted =
                 coordinator.with(led -> {
-                    if (led.findEpochGroup(name).isEmpty() && led.find(name).isEmpty()) {
+                    if (led.findEpochGroup(name).isEmpty()
+                            && led.find(name).isEmpty()
+                            && !hasPending(name)) {
                         throw Errors.GROUP_ID_NOT_FOUND.exception();
                     }
                     if (led.hasMembers(name)) {
@@ -61,7 +88,8 @@ record GroupDeletions(Coordinator coordinator) {
                     if (led.findEpochGroup(name).filter(group -> !group.isUnused()).isPresent()) {
                         throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
                     }
-                    return led.change(Group.newBuilder().setName(name).setIsDeleted(true));
+                    deletePending.run();
+                    return led.change(deletion.toBuilder());
                 });
         try {
             var _ = Deadline.after(Limits.PATIENCE).await(deleted);
@@ -75,12 +103,17 @@ record GroupDeletions(Coordinator coordinator) {
     ///
     /// @param topics the topic of each of those partitions, by the partition's id
     void deleteOffsets(String name, Map<Long, String> topics) {
+        Group deletion = Group.newBuilder().setName(name).addAllForgotten(topics.keySet()).build();
+        withPending(deletion, deletePending -> deleteOffsets(deletion, topics, deletePending));
+    }
+
+    private void deleteOffsets(Group deletion, Map<Long, String> topics, Runnable deletePending) {
         CompletableFuture<?> deleted =
                 coordinator.with(led -> {
-                    Predicate<String> subscribed = subscribed(led, name);
+                    Predicate<String> subscribed = subscribed(led, deletion.getName());
                     topics.values().forEach(topic -> requireUnsubscribed(topic, subscribed));
-                    return led.change(
-                            Group.newBuilder().setName(name).addAllForgotten(topics.keySet()));
+                    deletePending.run();
+                    return led.change(deletion.toBuilder());
                 });
         var _ = Deadline.after(Limits.PATIENCE).await(deleted);
     }

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import proglog.Deadline;
 import proglog.named.GroupStore;
 import proglog.named.Topics;
+import proglog.named.Transactions;
 import proglog.named.v1.CatalogueState;
 
 /// What the [Coordinator] needs from its node. Thread-safe.
@@ -12,11 +13,26 @@ import proglog.named.v1.CatalogueState;
 /// @param led returns the stored groups, if this node leads their partition
 /// @param catalogue returns all partitions, as far as this node knows
 /// @param refresh waits until that catalogue is current
+/// @param transactions have the pending offsets of groups
 record GroupSource(
-        Supplier<Optional<GroupStore>> led, Supplier<CatalogueState> catalogue, Runnable refresh) {
+        Supplier<Optional<GroupStore>> led,
+        Supplier<CatalogueState> catalogue,
+        Runnable refresh,
+        Optional<Transactions> transactions) {
+
+    /// Of a node without transactions.
+    GroupSource(
+            Supplier<Optional<GroupStore>> led,
+            Supplier<CatalogueState> catalogue,
+            Runnable refresh) {
+        this(led, catalogue, refresh, Optional.empty());
+    }
 
     static GroupSource of(Topics topics) {
         return new GroupSource(
-                topics::ledGroups, topics::catalogue, () -> topics.refresh(Deadline.never()));
+                topics::ledGroups,
+                topics::catalogue,
+                () -> topics.refresh(Deadline.never()),
+                Optional.of(topics.transactions()));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -183,6 +184,15 @@ public final class Transactions {
                                 .keySet()
                                 .stream())
                 .collect(Collectors.toSet());
+    }
+
+    /// Deletes the pending offsets that the change `deletion` of a group covers, so that no commit
+    /// brings them back. Their transactions neither change nor end meanwhile.
+    ///
+    /// @param deleter checks and makes `deletion`. Right before it proposes that change, it runs
+    ///   its argument, which does not wait.
+    public void deleteOffsets(Group deletion, Consumer<Runnable> deleter, Deadline deadline) {
+        calls.coordinator().deleteOffsets(deletion, deleter, deadline);
     }
 
     /// Whether this node leads `partition`, and takes batches of `producer` there without [#begin].

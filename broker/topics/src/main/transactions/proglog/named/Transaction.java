@@ -204,6 +204,21 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
                 .build();
     }
 
+    /// The ongoing transaction without the offsets that the change `deletion` deletes from their
+    /// group. The group stays added.
+    TransactionState withoutOffsets(Group deletion) {
+        Group pending = state.getOffsetsMap().get(deletion.getName());
+        if (pending == null || !isOngoing(state)) {
+            return state;
+        }
+        Group.Builder left = pending.toBuilder();
+        if (deletion.getIsDeleted()) {
+            left.clearCommits();
+        }
+        deletion.getForgottenList().forEach(left::removeCommits);
+        return state.toBuilder().putOffsets(deletion.getName(), left.build()).build();
+    }
+
     private TransactionState.Builder ongoing(
             ProducerEpoch producer, boolean adds, boolean wasAdded) {
         requireOwner(producer);

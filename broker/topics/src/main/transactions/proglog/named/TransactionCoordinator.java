@@ -3,6 +3,7 @@ package proglog.named;
 import com.google.common.util.concurrent.Striped;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -25,6 +27,7 @@ import proglog.OutcomeUnknownException;
 import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
 import proglog.grpc.RejectedException;
+import proglog.named.v1.Group;
 import proglog.named.v1.JoinRequest;
 import proglog.named.v1.Marker;
 import proglog.named.v1.TransactionState;
@@ -102,21 +105,51 @@ final class TransactionCoordinator {
     TransactionState change(
             String id, Function<Transaction, TransactionState> rule, Guard guard, Deadline asked) {
         Deadline deadline = asked.atMost(PATIENCE);
-        Lock lock = locks.get(id);
-        try {
-            if (!lock.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
-                throw new LogUnavailableException(
-                        "an earlier request of the producer has not ended");
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new LogUnavailableException("interrupted while waiting for a transactional id");
-        }
+        Lock lock = acquire(locks.get(id), deadline);
         try {
             return changeLocked(id, rule, guard, deadline);
         } finally {
             lock.unlock();
         }
+    }
+
+    private static Lock acquire(Lock lock, Deadline deadline) {
+        try {
+            if (!lock.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
+                throw new LogUnavailableException(
+                        "an earlier request of the producer has not ended");
+            }
+            return lock;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new LogUnavailableException("interrupted while waiting for a transactional id");
+        }
+    }
+
+    /// See [Transactions#deleteOffsets].
+    void deleteOffsets(Group deletion, Consumer<Runnable> deleter, Deadline deadline) {
+        List<String> ids =
+                store.unfinished().stream()
+                        .filter(state -> state.containsOffsets(deletion.getName()))
+                        .map(TransactionState::getId)
+                        .toList();
+        List<Lock> held = new ArrayList<>();
+        List<CompletableFuture<?>> proposed = new ArrayList<>();
+        try {
+            locks.bulkGet(ids).forEach(lock -> held.add(acquire(lock, deadline)));
+            deleter.accept(() -> ids.forEach(id -> proposed.add(proposeWithout(deletion, id))));
+            proposed.forEach(deadline::await);
+        } finally {
+            held.forEach(Lock::unlock);
+        }
+    }
+
+    private CompletableFuture<?> proposeWithout(Group deletion, String id) {
+        Transaction before = rules(store.find(id));
+        TransactionState after = before.withoutOffsets(deletion);
+        return after.equals(before.state())
+                ? CompletableFuture.completedFuture(null)
+                : host.engine().propose(ledTerm(), command(successor(before.state(), after)));
     }
 
     private TransactionState changeLocked(
@@ -179,11 +212,7 @@ final class TransactionCoordinator {
             TransactionState after,
             Guard guard,
             Deadline deadline) {
-        TransactionState next =
-                after.toBuilder()
-                        .setRevision(before.getRevision() + 1)
-                        .setMillis(host.clock().millis())
-                        .build();
+        TransactionState next = successor(before, after);
         boolean isNew = before.getPhase() == Transaction.DEAD;
         boolean grows = isNew || Transaction.isOngoing(next);
         if (isNew) {
@@ -191,7 +220,7 @@ final class TransactionCoordinator {
         } else if (grows) {
             room.requireFor(next);
         }
-        Bytes command = CommandKind.command(CommandKind.TRANSACTIONS, next.toByteArray());
+        Bytes command = command(next);
         var _ =
                 deadline.await(
                         guard.apply(() ->
@@ -202,6 +231,17 @@ final class TransactionCoordinator {
         }
         boolean isDeleted = next.getPhase() == Transaction.DEAD && now.getRevision() == 0;
         return now.equals(next) || isDeleted ? Optional.of(now) : Optional.empty();
+    }
+
+    private TransactionState successor(TransactionState before, TransactionState after) {
+        return after.toBuilder()
+                .setRevision(before.getRevision() + 1)
+                .setMillis(host.clock().millis())
+                .build();
+    }
+
+    private static Bytes command(TransactionState next) {
+        return CommandKind.command(CommandKind.TRANSACTIONS, next.toByteArray());
     }
 
     /// The marker that begins the producer's transaction in the partitions of `request`.

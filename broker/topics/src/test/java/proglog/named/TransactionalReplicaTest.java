@@ -320,6 +320,28 @@ final class TransactionalReplicaTest {
         replica.await(() -> replica.state().transactions().committedFrom(1).end() == 2);
     }
 
+    @Test
+    void aRejectedDeletionOfAGroupKeepsItsPendingOffsets() {
+        ProducerEpoch producer = begin("app");
+        Group.Builder group = Group.newBuilder().setName("billing");
+        Group offsets = group.clone().putCommits(7, Commit.getDefaultInstance()).build();
+        var _ =
+                coordinator.change(
+                        "app", one -> one.commitOffsets(producer, offsets, true), deadline());
+
+        assertThatThrownBy(() ->
+                        coordinator.deleteOffsets(
+                                group.setIsDeleted(true).build(),
+                                _ -> {
+                                    throw new IllegalStateException("the group has members");
+                                },
+                                deadline()))
+                .hasMessage("the group has members");
+        end("app", producer, true);
+
+        assertThat(groups()).containsEntry("billing", offsets);
+    }
+
     private Map<String, Group> groups() {
         return new GroupStore(replica.log().consensus(), replica.state().groups()).groups();
     }
