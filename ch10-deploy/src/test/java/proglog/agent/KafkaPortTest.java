@@ -595,7 +595,7 @@ final class KafkaPortTest {
                     shop.alterPartitionReassignments(
                                     Map.of(FIRST, Optional.of(new NewPartitionReassignment(ids))))
                             .all(),
-                    TopicAuthorizationException.class,
+                    ClusterAuthorizationException.class,
                     "");
         }
     }
@@ -619,8 +619,7 @@ final class KafkaPortTest {
                     shop.describeConsumerGroups(
                             List.of("shop-9"),
                             new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true));
-            assertThat(cluster.authorizedOperations().get())
-                    .containsOnly(AclOperation.IDEMPOTENT_WRITE, AclOperation.DESCRIBE_CONFIGS);
+            assertThat(cluster.authorizedOperations().get()).isEmpty();
             assertThat(topics.allTopicNames().get().values())
                     .flatMap(one -> one.authorizedOperations())
                     .containsOnly(
@@ -629,13 +628,16 @@ final class KafkaPortTest {
                             AclOperation.DESCRIBE_CONFIGS);
             assertThat(groups.all().get().values())
                     .flatMap(one -> one.authorizedOperations())
-                    .containsOnly(AclOperation.READ, AclOperation.DESCRIBE);
+                    .containsOnly(
+                            AclOperation.READ,
+                            AclOperation.DESCRIBE,
+                            AclOperation.DESCRIBE_CONFIGS);
 
             int broker = cluster.controller().get().id();
             assertFails(
                     shop.describeAcls(AclBindingFilter.ANY).values(),
                     ClusterAuthorizationException.class,
-                    "p, shop, *, inspect");
+                    "acl add shop '*' inspect");
             assertFails(
                     shop.describeLogDirs(List.of(broker)).allDescriptions(),
                     ClusterAuthorizationException.class,
@@ -646,7 +648,7 @@ final class KafkaPortTest {
                     "");
             assertFails(
                     shop.electLeaders(ElectionType.PREFERRED, Set.of(FIRST)).all(),
-                    TopicAuthorizationException.class,
+                    ClusterAuthorizationException.class,
                     "manage");
             try (LoggedLines audit = LoggedLines.of("proglog.audit")) {
                 assertFails(
@@ -658,7 +660,7 @@ final class KafkaPortTest {
             }
             assertFails(
                     nobody.listPartitionReassignments(Set.of(FIRST)).reassignments(),
-                    TopicAuthorizationException.class,
+                    ClusterAuthorizationException.class,
                     "");
             assertFails(
                     nobody.describeProducers(
@@ -750,7 +752,8 @@ final class KafkaPortTest {
         fill(2, 2);
         try (var reader = kafka.consumer("shop", "group.id", "shop-1");
                 var intruder = kafka.consumer("shop", "group.id", "billing");
-                var producer = kafka.producer("shop");
+                var producer = kafka.producer("shop", "enable.idempotence", false);
+                var idempotent = kafka.producer("shop");
                 Admin shop = kafka.admin("shop");
                 Admin nobody = kafka.admin("nobody")) {
             reader.subscribe(List.of("orders"));
@@ -762,10 +765,12 @@ final class KafkaPortTest {
                     producer.send(new ProducerRecord<>("orders", "x")),
                     TopicAuthorizationException.class,
                     "");
+            assertThatThrownBy(() -> idempotent.send(new ProducerRecord<>("orders", "x")).get())
+                    .hasRootCauseInstanceOf(ClusterAuthorizationException.class);
             assertFails(
                     shop.deleteTopics(List.of("orders")).all(),
                     TopicAuthorizationException.class,
-                    "p, shop, logs/orders, manage");
+                    "acl add shop 'logs/orders' manage");
 
             assertThat(nobody.listTopics().names().get()).isEmpty();
             assertThat(nobody.listGroups().all().get()).isEmpty();
