@@ -59,8 +59,8 @@ public record Restore(AgentConfig config) {
 
     /// Lines that name the users and rules which a restore or a recovery has put in force, and
     /// which may include revoked ones. None if there are none.
-    public List<String> access() throws IOException {
-        return RevivedAccess.lines(namedLogs().access());
+    public List<String> access() {
+        return RevivedAccess.lines(namedLogs());
     }
 
     /// Describes how much of the log the node has, for comparison with the other surviving nodes.

@@ -1,14 +1,29 @@
 package proglog.agent;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import proglog.CommitLogException;
+import proglog.FailureText;
+import proglog.named.StoppedLogs;
 
 /// Tells the operator of a restore or a recovery which users and rules count again.
 final class RevivedAccess {
 
     private RevivedAccess() {}
 
-    static List<String> lines(List<String> usersAndRules) {
+    /// Does not fail, because the restore or recovery of `node` is done.
+    static List<String> lines(StoppedLogs node) {
+        try {
+            return lines(node.access());
+        } catch (IOException | CommitLogException failure) {
+            return List.of(
+                    "WARNING: the users and rules cannot be listed (%s): check user list and acl list before clients connect"
+                            .formatted(FailureText.of(failure)));
+        }
+    }
+
+    private static List<String> lines(List<String> usersAndRules) {
         if (usersAndRules.isEmpty()) {
             return List.of();
         }

@@ -101,6 +101,7 @@ final class EarlierAccessAndTransactionsTest {
 
     @Parameter private Source source;
 
+    private List<String> listedWhileStopped;
     private TestAgents agents;
     private TestKafka kafka;
     private Admin root;
@@ -116,6 +117,7 @@ final class EarlierAccessAndTransactionsTest {
         } else {
             Unzipped.into(directory, getClass(), "node-58008a36.zip");
         }
+        listedWhileStopped = new Restore(agents.config(NODE)).access();
         agents.start(NODE);
         Background.until(() -> agents.isReady(NODE));
         root = admin(kafka.settings("root"));
@@ -129,6 +131,16 @@ final class EarlierAccessAndTransactionsTest {
 
     private boolean isRestored() {
         return source == Source.BACKUP;
+    }
+
+    @Test
+    void itsFilesSayWhichUsersAndRulesARestoreOrARecoveryPutsInForce() {
+        assertThat(listedWhileStopped)
+                .contains(
+                        "  user shop",
+                        "  rule ops logs/cluster:access all",
+                        isRestored() ? "  user former" : "  user later")
+                .doesNotContain(isRestored() ? "  user later" : "  user former");
     }
 
     @Test

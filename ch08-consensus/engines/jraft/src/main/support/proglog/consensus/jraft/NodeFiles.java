@@ -1,7 +1,7 @@
 package proglog.consensus.jraft;
 
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -277,7 +277,8 @@ public record NodeFiles(Path directory) {
         Optional<Path> state = lastSnapshot().map(folder -> folder.resolve(STATE));
         if (state.isPresent()) {
             applied = SnapshotState.read(state.get()).index();
-            try (InputStream content = SnapshotState.content(state.get())) {
+            try (var content = new DataInputStream(SnapshotState.content(state.get()))) {
+                content.skipNBytes(content.readInt()); // the addresses of the nodes
                 machine.restore(content);
             }
         }
