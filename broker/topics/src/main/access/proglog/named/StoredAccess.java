@@ -203,7 +203,8 @@ public final class StoredAccess {
         NodeStatuses reports = editor.get().reports();
         Differences all = reports.differences();
         return reports.nodes().stream()
-                .flatMap(node -> Stream.of(files).map(all.of(node.name())::get))
+                .<Map<String, String>>map(node -> all.of(node.name()))
+.flatMap(found -> Stream.of(files).map(found::get))
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -21,7 +21,7 @@ final class RuleCommands {
 
     private RuleCommands() {}
 
-    private abstract static class OfRules extends AclSubcommand {
+    abstract static class OfRules extends AclSubcommand {
 
         @Parameters(index = "0", paramLabel = "<principal>", description = PRINCIPAL)
         String principal = "";
