@@ -44,12 +44,13 @@ final class Passwords {
         return RANDOM.nextLong() | 1;
     }
 
-    /// `user` with only `password`. The connections that have logged in with it stay.
+    /// `user` with only `password`. The connections that have logged in with it stay, unless Kafka's
+    /// tools have set it: those keep the id, so a connection with that id may have an older password.
     static UserEntry replace(UserEntry user, String password) {
         if (matches(user.getCredentialsList(), password)) {
             return user.getCredentialsCount() == MECHANISMS.size() && !mayHaveSeveral(user)
                     ? retire(user)
-                    : entry(password, user.getCredentialsList(), user.getPasswordId()).build();
+                    : entry(password, user.getCredentialsList(), newId()).build();
         }
         return matches(user.getPreviousList(), password)
                 ? entry(password, user.getPreviousList(), user.getPreviousId()).build()
