@@ -177,9 +177,7 @@ public final class NamedLogs implements AutoCloseable {
         ClusterAcl acl = ClusterAcl.of(rules);
         return new LogsService(
                 started,
-                acl,
-                acl.file()::managesAllGroups,
-                call -> new Administration(started, acl, seesId(acl), positions, call));
+                call -> new Administration(started, acl, seesId(acl), acl.file()::managesAllGroups, positions, call));
     }
 
     private static Predicate<String> seesId(ClusterAcl acl) {

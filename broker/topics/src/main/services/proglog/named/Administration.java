@@ -1,5 +1,7 @@
 package proglog.named;
 
+import proglog.security.Subject;
+import proglog.security.Action;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -47,6 +49,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
     private final TopicChanges changes;
     private final CallerPermissions permissions;
     private final Predicate<String> seesId; // of a transaction
+    private final Predicate<Subject> ownsGroups; // see GroupsGuard.checkDiscard
     private final DefaultLogService defaultLog;
     private final Calls call;
 
@@ -54,6 +57,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
             Routes routes,
             Authorizer rules,
             Predicate<String> seesId,
+            Predicate<Subject> ownsGroups,
             DefaultLogService defaultLog,
             Calls call) {
         this.routes = routes;
@@ -61,6 +65,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
         this.changes = new TopicChanges(routes);
         this.permissions = CallerPermissions.inCall(rules);
         this.seesId = seesId;
+        this.ownsGroups = ownsGroups;
         this.defaultLog = defaultLog;
         this.call = call;
     }
@@ -78,6 +83,23 @@ final class Administration extends LogsGrpc.LogsImplBase {
         Calls.respond(
                 responses,
                 () -> permissions.managing(LogsService.object(call.name()), method, change));
+    }
+
+    private <A> void discard(
+            MethodDescriptor<?, A> method, StreamObserver<A> responses, Supplier<A> change) {
+        requireToDiscard(method);
+        Calls.respond(responses, () -> Mandate.under(() -> requireToDiscard(method), change));
+    }
+
+    /// A replica checks no permission, so this node checks by the newest rules that it can get.
+    void requireToTrim() {
+        var _ = routes.latest(LogService.deadline());
+        requireToDiscard(LogsGrpc.getTrimLogMethod());
+    }
+
+    private void requireToDiscard(MethodDescriptor<?, ?> method) {
+        permissions.require(LogsService.object(call.name()), Action.MANAGE, method.getFullMethodName());
+        GroupsGuard.checkDiscard(call.name(), permissions, ownsGroups, method.getFullMethodName());
     }
 
     private LogInfo create(CreateLogRequest request, Deadline deadline) {
@@ -163,7 +185,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
 
     @Override
     public void recoverLog(RecoverLogRequest request, StreamObserver<LogInfo> responses) {
-        manage(
+        discard(
                 LogsGrpc.getRecoverLogMethod(),
                 responses,
                 () -> {
@@ -215,7 +237,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
     @Override
     public void deleteLog(DeleteLogRequest request, StreamObserver<DeleteLogResponse> responses) {
         GroupsGuard.checkDelete(call.name(), request);
-        manage(
+        discard(
                 LogsGrpc.getDeleteLogMethod(),
                 responses,
                 () -> {

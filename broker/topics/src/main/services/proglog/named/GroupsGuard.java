@@ -1,5 +1,9 @@
 package proglog.named;
 
+import java.util.function.Predicate;
+import proglog.security.Action;
+import proglog.security.Authorizer;
+import proglog.security.Subject;
 import java.util.Map;
 import java.util.Optional;
 import proglog.logs.v1.ConfigureLogRequest;
@@ -58,6 +62,16 @@ final class GroupsGuard {
         if (partition.equals(PartitionNames.GROUPS)
                 && request.getSettingsCount() + request.getDeletedSettingsCount() > 0) {
             throw new IllegalArgumentException(INTERNAL + ", and takes no settings");
+        }
+    }
+
+    /// That partition also has all transactions, so no stored rule on groups may discard it.
+    ///
+    /// @param ownsGroups whether a subject that is no administrator may
+    static void checkDiscard(
+            String partition, CallerPermissions caller, Predicate<Subject> ownsGroups, String method) {
+        if (partition.equals(PartitionNames.GROUPS) && !ownsGroups.test(caller.caller())) {
+            caller.require(Authorizer.ACCESS, Action.MANAGE, method);
         }
     }
 

@@ -30,14 +30,8 @@ import proglog.v1.LogGrpc;
 /// The service `logs.v1.Logs`. A call about records or positions goes to a replica of its
 /// partition, on this node or on another; the others go to the [Administration]. Thread-safe.
 ///
-/// @param ownsGroups whether a subject may discard what the partition of all groups stores without
-///   being an administrator. No stored rule on groups allows that, for it has all transactions, too
 /// @param administration of the partition that a call names
-record LogsService(
-        Routes routes,
-        Authorizer rules,
-        Predicate<Subject> ownsGroups,
-        Function<Calls, Administration> administration)
+record LogsService(Routes routes, Function<Calls, Administration> administration)
         implements BindableService {
 
     private static final List<Action> PRODUCE = List.of(Action.PRODUCE);
@@ -77,8 +71,6 @@ record LogsService(
     // A follower rejects the last three, and would forward the batches of a stream one at a time.
     private static final Set<String> FOR_THE_LEADER =
             Set.of("ProduceStream", "SavePosition", "DeletePosition", "TrimLog");
-
-    private static final Set<String> DISCARDING = Set.of("DeleteLog", "RecoverLog", "TrimLog");
 
     private static final Set<String> READS = Set.of("Consume", "ConsumeStream", "GetOffsets");
 
@@ -152,18 +144,6 @@ record LogsService(
                 });
     }
 
-    // A replica checks no permission, so this node checks by the newest rules that it can get.
-    private void requireToDiscard(Calls call, String method, boolean isForReplica) {
-        CallerPermissions permissions = CallerPermissions.inCall(rules);
-        if (isForReplica) {
-            var _ = routes.latest(LogService.deadline());
-            permissions.require(object(call.name()), Action.MANAGE, method);
-        }
-        if (call.name().equals(PartitionNames.GROUPS) && !ownsGroups.test(permissions.caller())) {
-            permissions.require(Authorizer.ACCESS, Action.MANAGE, method);
-        }
-    }
-
     // The messages of a replica's method are those of the method of the same name here.
     @SuppressWarnings("unchecked")
     private <Q, A> ServerCallHandler<Q, A> handler(MethodDescriptor<Q, A> method, Calls call) {
@@ -172,8 +152,8 @@ record LogsService(
         if (Objects.requireNonNull(METHODS.get(name)).actions().equals(PRODUCE)) {
             GroupsGuard.checkAppend(call.name());
         }
-        if (DISCARDING.contains(name)) {
-            requireToDiscard(call, method.getFullMethodName(), service.isPresent());
+        if (name.equals("TrimLog")) {
+            administration.apply(call).requireToTrim();
         }
         if (service.isEmpty() || (call.name().isEmpty() && name.equals("DeletePosition"))) {
             var found =
