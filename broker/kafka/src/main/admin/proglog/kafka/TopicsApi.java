@@ -245,6 +245,9 @@ record TopicsApi(Topics topics, int usualPartitions) {
         if (asked.name() != null) {
             if (!caller.sees(asked.name())) { // and so must not learn whether the topic exists
                 caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+                if (!caller.mayOnCluster(Operation.OPERATION_DELETE)) {
+                    caller.requireToSee(asked.name());
+                }
             }
             topics.refresh(Deadline.never());
             List<LogState> named = KafkaErrors.partitions(topics, asked.name());

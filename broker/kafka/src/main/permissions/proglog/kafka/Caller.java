@@ -137,9 +137,17 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         require(() -> seesGroup(group), RESOURCE_GROUP, group, "consume");
     }
 
+    /// Whether it may produce or consume. An action is quicker to check than its operation, but is
+    /// also denied by a denial of `Describe`.
+    boolean mayOnTopic(String topic, Action action) {
+        return may(Authorizer.LOGS + topic, action)
+                || mayOnTopic(topic, action == Action.PRODUCE ? OPERATION_WRITE : OPERATION_READ);
+    }
+
+    /// Rejects a caller that may not produce, or not consume.
     void requireOnTopic(String topic, Action action) {
         require(
-                () -> may(Authorizer.LOGS + topic, action),
+                () -> mayOnTopic(topic, action),
                 RESOURCE_TOPIC,
                 topic,
                 action.policyName());

@@ -89,7 +89,7 @@ final class Enlistment {
         }
         List<LogState> partitions = new ArrayList<>();
         for (ProduceRequestData.TopicProduceData topic : request.topicData()) {
-            if (connection.caller().may(Authorizer.LOGS + topic.name(), Action.PRODUCE)) {
+            if (connection.caller().mayOnTopic(topic.name(), Action.PRODUCE)) {
                 topic.partitionData()
                         .forEach(sent ->
                                 topics.partition(topic.name(), sent.index())

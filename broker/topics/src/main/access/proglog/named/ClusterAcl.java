@@ -89,7 +89,8 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         return Mandate.under(check, work);
     }
 
-    /// Stored rules allow an action only if they allow all its operations.
+    /// Stored rules allow an action only if they allow all its operations, and do not deny describing
+    /// the resource, without which Kafka's clients could not use it.
     @Override
     public boolean permits(Subject subject, String object, Action action) {
         return object.equals(ANYTHING)
@@ -118,6 +119,10 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         List<Rule> rules = matching(subject, needed.resource(), name);
         if (rules.isEmpty()) {
             return Decision.NO_RULE;
+        }
+        Decision describing = RuleIndex.decide(rules, origin, OPERATION_DESCRIBE);
+        if (needed.hasNames() && describing.isStoredDenial()) {
+            return describing;
         }
         return needed.operations().stream()
                 .map(operation ->

@@ -83,9 +83,8 @@ final class Explanation {
                 .toList();
     }
 
-    /// Sentences about the rules that decide related requests otherwise.
+    /// Sentences about the rules that would count for another origin.
     List<String> notes() {
-        Decision describing = decide(OPERATION_DESCRIBE);
         List<RuleEntry> elsewhere =
                 acl.matching(subject, resource, name).stream()
                         .filter(rule -> !rule.appliesTo(origin))
@@ -94,17 +93,7 @@ final class Explanation {
                                         || operations.stream().anyMatch(rule::covers))
                         .map(Rule::entry)
                         .toList();
-        return Stream.concat(
-                        quoted(
-                                        isAllowed() && describing.isStoredDenial()
-                                                ? describing.rules()
-                                                : List.of())
-                                .map(
-                                        "Kafka's clients also need describe, which %s denies"
-                                                ::formatted),
-                        quoted(elsewhere)
-                                .map("%s is for another host or distinguished name"::formatted))
-                .toList();
+        return quoted(elsewhere).map("%s is for another host or distinguished name"::formatted).toList();
     }
 
     private Stream<Finding> findings() {

@@ -107,6 +107,14 @@ final class ClusterAclTest {
     }
 
     @Test
+    void aDenialOfDescribeDeniesEveryActionButNoOtherOperation() {
+        ClusterAcl acl = acl(rules("app logs/a all", "app logs/a deny describe"));
+
+        assertThat(acl.permits(APP, "logs/a", Action.CONSUME)).isFalse();
+        assertThat(acl.allows(APP, RESOURCE_TOPIC, "a", OPERATION_READ)).isTrue();
+    }
+
+    @Test
     void aDenialOnOneNameDeniesARequestForAllNames() {
         ClusterAcl acl = acl(rules("app groups/* read", "app groups/secret deny read"));
 

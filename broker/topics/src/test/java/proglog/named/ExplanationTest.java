@@ -34,6 +34,7 @@ final class ExplanationTest {
                 "ann logs/b manage | allowed by the stored rule 'ann logs/* all'",
                 "bob logs/pay describe | allowed by the stored rule 'User:* logs/pay* consume'",
                 "bob logs/payroll consume | denied by the stored rule 'bob logs/payroll deny all'",
+                "eve logs/payroll consume | denied by the stored rule 'eve logs/payroll deny describe'",
                 "bob logs/b manage | denied because no rule allows delete, alter-configs",
                 "bob logs/pay all | denied because no rule allows write and because no rule allows"
                         + " create, delete, alter, alter-configs",
@@ -55,15 +56,11 @@ final class ExplanationTest {
     }
 
     @Test
-    void notesTheRulesThatDecideRelatedRequestsOtherwise() {
+    void notesTheRulesOfOtherHosts() {
         assertThat(check("ann logs/a produce").notes())
                 .singleElement()
                 .asString()
                 .contains("'ann logs/a deny produce from 10.0.0.7' is for another host");
-        assertThat(check("eve logs/payroll consume").notes())
-                .singleElement()
-                .asString()
-                .contains("also need describe", "'eve logs/payroll deny describe'");
     }
 
     @Test
