@@ -85,7 +85,12 @@ final class RuleLines {
                         .toList();
         for (Operation one : known) {
             if (word(one).replace("-", "").equalsIgnoreCase(action.replaceAll("[-_]", ""))) {
-                return rules(template, object, first, List.of(one));
+                // The hashes are a resource of their own, which a denial of all must cover, too.
+                boolean isWhole = template.getDenies() && object.equals(Authorizer.ACCESS);
+                return (isWhole ? possible : List.of(first))
+                        .stream()
+                                .flatMap(on -> rules(template, object, on, List.of(one)).stream())
+                                .toList();
             }
         }
         throw new IllegalArgumentException(
@@ -152,7 +157,7 @@ final class RuleLines {
             }
             operations.forEach(rest -> lines.add(line(rule, object(rule, rest), word(rest))));
         });
-        return lines;
+        return lines.stream().distinct().toList();
     }
 
     // All on the cluster is shown with the object that says what it is good for.

@@ -124,8 +124,9 @@ final class ClusterAclTest {
 
     @Test
     void noStoredDenialLocksOutTheAdministratorOfThePolicyFile() {
-        ClusterAcl acl = acl(rules("app * alter", "User:* logs/cluster:access deny all"));
+        ClusterAcl acl = acl(rules("app * alter", "app logs/cluster:access consume", "User:* logs/cluster:access deny all"));
 
+        assertThat(acl.permits(APP, Authorizer.ACCESS, Action.CONSUME)).isFalse();
         assertThat(acl.permits(APP, Authorizer.ACCESS, Action.MANAGE)).isFalse();
         assertThat(acl.permits(ROOT, Authorizer.ACCESS, Action.MANAGE)).isTrue();
     }
