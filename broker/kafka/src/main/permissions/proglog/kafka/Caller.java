@@ -252,7 +252,7 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
                 () -> may(RESOURCE_GROUP, group, operation),
                 RESOURCE_GROUP,
                 group,
-                action(operation));
+                operation == OPERATION_ALTER_CONFIGS ? "alter-configs" : action(operation));
     }
 
     /// Rejects a caller that may not write with the transactional id `id`.

@@ -21,6 +21,8 @@ final class RuleChecksTest {
                 "User:CN=app logs/a* manage | false",
                 "app * all | false",
                 "app * consume | false",
+                "app * cluster-action | true",
+                "app * delete | true",
                 "app logs/a deny read | true",
                 "app logs/a read from ::1 | true",
                 "CN=app,O=shop logs/a read | true",
