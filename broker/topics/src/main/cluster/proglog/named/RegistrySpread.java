@@ -47,14 +47,13 @@ record RegistrySpread(Catalogue catalogue, NodeStatuses reports) {
 
     /// The nodes that may be running although they are no voters: a large cluster removes a node
     /// from the voters seconds after it falls silent. A node has left if it has no replica, and has
-    /// said that it stops, was emptied, or `isGone`.
+    /// said that it stops, or `isGone`.
     static Set<String> formerVoters(
             CatalogueState all, Map<String, NodeReport> lastHeard, Predicate<String> isGone) {
         Set<String> names = new TreeSet<>(all.getRegistry().getNodesMap().keySet());
         names.addAll(lastHeard.keySet());
         names.removeIf(name ->
                 lastHeard.getOrDefault(name, NodeReport.getDefaultInstance()).getIsStopping()
-                        || NodeEntries.isDraining(all.getRegistry(), name)
                         || isGone.test(name));
         names.addAll(NodeEntries.holders(all));
         return names;

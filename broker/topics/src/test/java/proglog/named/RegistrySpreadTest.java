@@ -41,6 +41,6 @@ final class RegistrySpreadTest {
                         stopping);
 
         assertThat(RegistrySpread.formerVoters(all, heard, "gone"::equals))
-                .containsExactly("heard", "holder", "registered");
+                .containsExactly("emptied", "heard", "holder", "registered");
     }
 }
