@@ -134,11 +134,8 @@ record UsersApi(StoredAccess stored) {
         if (!has(present, mechanism)) {
             throw Errors.RESOURCE_NOT_FOUND.exception(
                     "the user has no credential for " + mechanism);
-        } else if (stored.usersOfFile().containsKey(asked.name())) {
-            throw Errors.POLICY_VIOLATION.exception(
-                    "this node's users file has the user: first delete it from every node's file,"
-                            + " with proglog user delete --file");
         }
+        stored.requireInNoFile(asked.name());
         return () ->
                 Revocations.requireFinal(
                         stored.changeUser(

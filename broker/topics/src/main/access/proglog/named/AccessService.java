@@ -126,6 +126,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
                                         .map(Credential::getMechanism)
                                         .sorted()
                                         .toList()));
+        list.addAllNotes(stored.differences(USERS_FILE)).addAllNotes(stored.differences(ACL_FILES));
         return list.addAllLaggingNodes(request.getAsksAllNodes() ? stored.lagging(all) : List.of())
                 .build();
     }
@@ -190,10 +191,8 @@ final class AccessService extends AccessGrpc.AccessImplBase {
         if (adds == (isStored || isInFile)) {
             throw adds ? exists(name) : unknown(name);
         }
-        if (isInFile && request.getStep() == ChangeUserRequest.Step.STEP_DELETE) {
-            throw Rejection.failedPrecondition(
-                    "the users file of %s has the user %s: first delete it from every node's file, with --file"
-                            .formatted(node, name));
+        if (request.getStep() == ChangeUserRequest.Step.STEP_DELETE) {
+            stored.requireInNoFile(name);
         }
         if (!isStored && request.getStep() == ChangeUserRequest.Step.STEP_RETIRE) {
             return AccessChanged.getDefaultInstance();

@@ -103,11 +103,26 @@ public final class StoredAccess {
     /// Says where the users and the secret of the node's users file are.
     public void useUsersFile(Supplier<Registry> contents) {
         usersFile = contents;
+        editor.get().reports().commonConfig().useUsersFile(() -> usersOfFile().keySet());
     }
 
     /// The users of the node's users file. A stored user hides the one of the same name.
     public Map<String, UserEntry> usersOfFile() {
         return usersFile.get().getUsersMap();
+    }
+
+    /// Rejects the deletion of a user that a node's users file has, for that password would count.
+    public void requireInNoFile(String name) {
+        List<String> nodes =
+                editor.get().reports().askAll().entrySet().stream()
+                        .filter(node -> node.getValue().report().filter(its -> its.getUsersOfFileList().contains(name)).isPresent())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!nodes.isEmpty() || usersOfFile().containsKey(name)) {
+            throw Rejection.failedPrecondition(
+                    "the users file of %s has the user %s: first delete it from every node's file, with proglog user delete --file"
+                            .formatted(nodes.isEmpty() ? "this node" : String.join(", ", nodes), name));
+        }
     }
 
     /// Whether a user may have this name.

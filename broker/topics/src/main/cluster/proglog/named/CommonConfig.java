@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import proglog.named.v1.NodeReport;
 final class CommonConfig {
 
     private final List<Supplier<Map<String, String>>> sources = new CopyOnWriteArrayList<>();
+    private volatile Supplier<Set<String>> usersOfFile = Set::of;
     private volatile long firstStartMillis = System.currentTimeMillis();
 
     /// Whether the value under `name` is the digest of a file, or empty for a missing file.
@@ -27,6 +29,15 @@ final class CommonConfig {
     /// Adds values by their names. Each report calls `source`, which must not block.
     void add(Supplier<Map<String, String>> source) {
         sources.add(source);
+    }
+
+    /// Says where the names in the node's users file are. `source` must not block.
+    void useUsersFile(Supplier<Set<String>> source) {
+        usersOfFile = source;
+    }
+
+    Set<String> usersOfFile() {
+        return usersOfFile.get();
     }
 
     /// Takes the oldest entry of the data directory for the node's first start. The directory

@@ -99,6 +99,7 @@ final class OwnReport {
         NodeReport.Builder report = aboutNode();
         if (asked.getIsDetailed()) {
             report.setSpareBytes(node.disk().spare());
+            report.addAllUsersOfFile(node.reports().commonConfig().usersOfFile());
             addDetails(report, asked);
             return report.build();
         }
