@@ -274,7 +274,7 @@ public final class StoredAccess {
                             + " the old ones: {}",
                     String.join(", ", lagging));
         }
-        return result.addAllLaggingNodes(lagging).build();
+        return result.addAllLaggingNodes(lagging).setNamesSilentNodes(true).build();
     }
 
     static void requireRoom(Registry before, Registry after) {

@@ -143,6 +143,9 @@ final class ClusterAccess implements AutoCloseable {
                     : explained(failure);
         }
         List.copyOf(changed.getWarningsList()).forEach(warning -> note("warning: " + warning));
+        if (changed.getHasChanged() && !changed.getNamesSilentNodes()) {
+            note("warning: a node of an earlier version has responded, and does not say whether a silent node lacks the change; see proglog servers");
+        }
         if (changed.getLaggingNodesCount() > 0) {
             throw new OutcomeUnknownException(
                     "%s has stored the change, but these nodes have not confirmed it: %s. A node that is cut off keeps the old users and rules: stop it or reconnect it; a stopped node loads the change when it starts. proglog acl list names such nodes until they have it"
