@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.function.Predicate;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
@@ -47,15 +48,18 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
 
     private final FileRules file;
     private final Supplier<AccessVersion> stored;
+    private final Supplier<Stream<String>> topics;
     private final Origin origin;
 
-    ClusterAcl(Authorizer file, Supplier<AccessVersion> stored) {
-        this(new FileRules(file), stored, Origin.UNKNOWN);
+    /// @param topics the names of those that exist
+    ClusterAcl(Authorizer file, Supplier<AccessVersion> stored, Supplier<Stream<String>> topics) {
+        this(new FileRules(file), stored, topics, Origin.UNKNOWN);
     }
 
-    private ClusterAcl(FileRules file, Supplier<AccessVersion> stored, Origin origin) {
+    private ClusterAcl(FileRules file, Supplier<AccessVersion> stored, Supplier<Stream<String>> topics, Origin origin) {
         this.file = file;
         this.stored = stored;
+        this.topics = topics;
         this.origin = origin;
     }
 
@@ -63,7 +67,7 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
     public static ClusterAcl of(Authorizer rules) {
         return rules instanceof ClusterAcl acl
                 ? acl
-                : new ClusterAcl(rules, () -> AccessVersion.EMPTY);
+                : new ClusterAcl(rules, () -> AccessVersion.EMPTY, Stream::empty);
     }
 
     /// This ACL for a client that connects from `address`.
@@ -74,7 +78,7 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
     }
 
     ClusterAcl from(Origin client) {
-        return new ClusterAcl(file, stored, client);
+        return new ClusterAcl(file, stored, topics, client);
     }
 
     @Override
@@ -208,18 +212,18 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 allowing(subject)
                         .filter(rule -> rule.getResource() == RESOURCE_TOPIC)
                         .map(rule -> rule.getName() + (rule.getIsPrefix() ? OTHER : ""));
-        if (Stream.concat(Stream.of(OTHER), ofRules)
-                .anyMatch(name -> permits(subject, LOGS + name, action))) {
+        Predicate<String> isOpen = name -> permits(subject, LOGS + name, action);
+        if (Stream.concat(Stream.of(OTHER), ofRules).anyMatch(isOpen)) {
             return true;
         }
-        List<AclEntry> lines = file.entries(subject);
-        // A model's matcher may admit a subject that no line spells out.
-        return lines.isEmpty()
-                ? file.permits(subject, ANYTHING, action)
-                : lines.stream()
-                        .map(line -> line.object().replace("*", OTHER))
+        Stream<String> ofLines =
+                file.entries(subject).stream()
+                        .map(AclEntry::object)
                         .filter(object -> object.startsWith(LOGS) && !object.equals(ACCESS))
-                        .anyMatch(object -> permits(subject, object, action));
+                        .map(object -> object.substring(LOGS.length()).replace("*", OTHER));
+        // A model's matcher may admit a subject or a topic that no line spells out.
+        return ofLines.anyMatch(isOpen)
+                || (file.permits(subject, ANYTHING, action) && topics.get().anyMatch(isOpen));
     }
 
     /// Whether lists on Kafka's port show `subject` every group and partition. Kafka's `Describe`

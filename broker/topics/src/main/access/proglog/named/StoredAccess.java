@@ -97,7 +97,11 @@ public final class StoredAccess {
 
     /// The ACL that has the rules of `file` and the stored rules.
     public ClusterAcl beside(Authorizer file) {
-        return file instanceof ClusterAcl both ? both : new ClusterAcl(file, this::version);
+        return file instanceof ClusterAcl both ? both : new ClusterAcl(file, this::version, this::topics);
+    }
+
+    private Stream<String> topics() {
+        return catalogue.state().getLogsMap().keySet().stream().filter(PartitionNames::isTopic);
     }
 
     /// Says where the users and the secret of the node's users file are.

@@ -219,6 +219,25 @@ final class ClusterAclTest {
     }
 
     @Test
+    void findsAnExistingTopicThatOnlyTheFilesMatcherOpens() {
+        Authorizer matcher =
+                new Authorizer() {
+                    @Override
+                    public boolean permits(Subject subject, String object, Action action) {
+                        return object.equals(ANYTHING) || object.matches("logs/(orders|pay)");
+                    }
+
+                    @Override
+                    public long generation() {
+                        return 0;
+                    }
+                };
+
+        assertThat(new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("pay")).permitsOnSomeTopic(APP, Action.PRODUCE)).isTrue();
+        assertThat(new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("other")).permitsOnSomeTopic(APP, Action.PRODUCE)).isFalse();
+    }
+
+    @Test
     void onlyAStoredDescribeOnTheClusterListsEverything() {
         ClusterAcl acl = acl(rules("app * inspect"));
 

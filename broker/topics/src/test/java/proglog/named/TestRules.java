@@ -55,6 +55,6 @@ final class TestRules {
 
     static ClusterAcl acl(List<RuleEntry> rules) {
         AccessVersion version = AccessVersion.of(Registry.newBuilder().addAllRules(rules).build());
-        return new ClusterAcl(FILE, () -> version);
+        return new ClusterAcl(FILE, () -> version, Stream::empty);
     }
 }
