@@ -342,12 +342,21 @@ final class StoredAccessTest {
     @Test
     void deletingATopicByItsNameNeedsDescribeOrDeleteOnTheCluster() throws Exception {
         root.createTopics(List.of(TestKafka.topic("hidden", 1))).all().get();
-        store(allow("cleaner", "hidden", AclOperation.ALL), binding(TOPIC, "hidden", "User:cleaner", "*", AclOperation.DESCRIBE, DENY));
+        store(
+                allow("cleaner", "hidden", AclOperation.ALL),
+                binding(TOPIC, "hidden", "User:cleaner", "*", AclOperation.DESCRIBE, DENY));
         try (Admin cleaner = admin("cleaner")) {
             assertThatThrownBy(cleaner.deleteTopics(List.of("hidden")).all()::get)
                     .hasCauseInstanceOf(TopicAuthorizationException.class);
 
-            store(binding(ResourceType.CLUSTER, "kafka-cluster", "User:cleaner", "*", AclOperation.DELETE, ALLOW));
+            store(
+                    binding(
+                            ResourceType.CLUSTER,
+                            "kafka-cluster",
+                            "User:cleaner",
+                            "*",
+                            AclOperation.DELETE,
+                            ALLOW));
             cleaner.deleteTopics(List.of("hidden")).all().get();
         }
         assertThat(root.listTopics().names().get()).doesNotContain("hidden");

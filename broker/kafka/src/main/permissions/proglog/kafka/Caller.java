@@ -146,11 +146,7 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
 
     /// Rejects a caller that may not produce, or not consume.
     void requireOnTopic(String topic, Action action) {
-        require(
-                () -> mayOnTopic(topic, action),
-                RESOURCE_TOPIC,
-                topic,
-                action.policyName());
+        require(() -> mayOnTopic(topic, action), RESOURCE_TOPIC, topic, action.policyName());
     }
 
     /// For a request that needs only one of the operations of `manage`, or the topic's settings.

@@ -19,7 +19,6 @@ import proglog.named.Transactions;
 import proglog.named.v1.LogState;
 import proglog.named.v1.ProducerEpoch;
 import proglog.security.Action;
-import proglog.security.Authorizer;
 
 /// Opens a producer's transaction in the partitions of one Produce request, with one call to the
 /// coordinator. A partition in which the transaction is open needs no call. Only the connection's

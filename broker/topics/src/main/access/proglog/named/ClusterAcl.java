@@ -1,6 +1,5 @@
 package proglog.named;
 
-import java.util.function.Predicate;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
@@ -17,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import proglog.named.v1.RuleEntry;
@@ -56,7 +56,11 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         this(new FileRules(file), stored, topics, Origin.UNKNOWN);
     }
 
-    private ClusterAcl(FileRules file, Supplier<AccessVersion> stored, Supplier<Stream<String>> topics, Origin origin) {
+    private ClusterAcl(
+            FileRules file,
+            Supplier<AccessVersion> stored,
+            Supplier<Stream<String>> topics,
+            Origin origin) {
         this.file = file;
         this.stored = stored;
         this.topics = topics;
@@ -93,8 +97,8 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         return Mandate.under(check, work);
     }
 
-    /// Stored rules allow an action only if they allow all its operations, and do not deny describing
-    /// the resource, without which Kafka's clients could not use it.
+    /// Stored rules allow an action only if they allow all its operations, and do not deny
+    /// describing the resource, without which Kafka's clients could not use it.
     @Override
     public boolean permits(Subject subject, String object, Action action) {
         return object.equals(ANYTHING)

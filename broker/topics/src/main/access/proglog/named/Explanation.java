@@ -3,7 +3,6 @@ package proglog.named;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
-import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.List;
@@ -93,7 +92,9 @@ final class Explanation {
                                         || operations.stream().anyMatch(rule::covers))
                         .map(Rule::entry)
                         .toList();
-        return quoted(elsewhere).map("%s is for another host or distinguished name"::formatted).toList();
+        return quoted(elsewhere)
+                .map("%s is for another host or distinguished name"::formatted)
+                .toList();
     }
 
     private Stream<Finding> findings() {

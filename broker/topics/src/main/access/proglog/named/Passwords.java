@@ -44,8 +44,9 @@ final class Passwords {
         return RANDOM.nextLong() | 1;
     }
 
-    /// `user` with only `password`. The connections that have logged in with it stay, unless Kafka's
-    /// tools have set it: those keep the id, so a connection with that id may have an older password.
+    /// `user` with only `password`. The connections that have logged in with it stay, unless
+    /// Kafka's tools have set it: those keep the id, so a connection with that id may have an older
+    /// password.
     static UserEntry replace(UserEntry user, String password) {
         if (matches(user.getCredentialsList(), password)) {
             return user.getCredentialsCount() == MECHANISMS.size() && !mayHaveSeveral(user)

@@ -88,7 +88,11 @@ record Permission(Resource resource, String object, Action action, List<Operatio
                     OPERATION_DESCRIBE_CONFIGS,
                     OPERATION_ALTER_CONFIGS);
     private static final Set<Operation> OF_CLUSTER =
-            Set.of(OPERATION_CREATE, OPERATION_IDEMPOTENT_WRITE, Operation.OPERATION_CLUSTER_ACTION, OPERATION_DELETE);
+            Set.of(
+                    OPERATION_CREATE,
+                    OPERATION_IDEMPOTENT_WRITE,
+                    Operation.OPERATION_CLUSTER_ACTION,
+                    OPERATION_DELETE);
 
     private static final Map<Resource, List<Permission>> BY_RESOURCE =
             ALL.stream().collect(Collectors.groupingBy(Permission::resource));

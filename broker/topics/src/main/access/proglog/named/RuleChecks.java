@@ -55,7 +55,8 @@ final class RuleChecks {
                 || !Permission.exists(rule.getResource(), rule.getOperation())
                 || rule.getResource() == RESOURCE_PASSWORD_HASHES
                 || rule.getOperation() == Operation.OPERATION_CLUSTER_ACTION
-                || (rule.getResource() == RESOURCE_CLUSTER && rule.getOperation() == Operation.OPERATION_DELETE)
+                || (rule.getResource() == RESOURCE_CLUSTER
+                        && rule.getOperation() == Operation.OPERATION_DELETE)
                 || (rule.getIsPrefix() && !Permission.hasNames(rule.getResource()))
                 || Math.max(rule.getName().length(), rule.getPrincipal().length())
                         > MAX_NAME_OF_REGISTRY_FORMAT;

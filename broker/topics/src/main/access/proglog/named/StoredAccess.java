@@ -97,7 +97,9 @@ public final class StoredAccess {
 
     /// The ACL that has the rules of `file` and the stored rules.
     public ClusterAcl beside(Authorizer file) {
-        return file instanceof ClusterAcl both ? both : new ClusterAcl(file, this::version, this::topics);
+        return file instanceof ClusterAcl both
+                ? both
+                : new ClusterAcl(file, this::version, this::topics);
     }
 
     private Stream<String> topics() {
@@ -119,13 +121,19 @@ public final class StoredAccess {
     public void requireInNoFile(String name) {
         List<String> nodes =
                 editor.get().reports().askAll().entrySet().stream()
-                        .filter(node -> node.getValue().report().filter(its -> its.getUsersOfFileList().contains(name)).isPresent())
+                        .filter(node ->
+                                node.getValue()
+                                        .report()
+                                        .filter(its -> its.getUsersOfFileList().contains(name))
+                                        .isPresent())
                         .map(Map.Entry::getKey)
                         .toList();
         if (!nodes.isEmpty() || usersOfFile().containsKey(name)) {
             throw Rejection.failedPrecondition(
                     "the users file of %s has the user %s: first delete it from every node's file, with proglog user delete --file"
-                            .formatted(nodes.isEmpty() ? "this node" : String.join(", ", nodes), name));
+                            .formatted(
+                                    nodes.isEmpty() ? "this node" : String.join(", ", nodes),
+                                    name));
         }
     }
 
@@ -223,7 +231,7 @@ public final class StoredAccess {
         Differences all = reports.differences();
         return reports.nodes().stream()
                 .<Map<String, String>>map(node -> all.of(node.name()))
-.flatMap(found -> Stream.of(files).map(found::get))
+                .flatMap(found -> Stream.of(files).map(found::get))
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -177,7 +177,14 @@ public final class NamedLogs implements AutoCloseable {
         ClusterAcl acl = ClusterAcl.of(rules);
         return new LogsService(
                 started,
-                call -> new Administration(started, acl, seesId(acl), acl.file()::managesAllGroups, positions, call));
+                call ->
+                        new Administration(
+                                started,
+                                acl,
+                                seesId(acl),
+                                acl.file()::managesAllGroups,
+                                positions,
+                                call));
     }
 
     private static Predicate<String> seesId(ClusterAcl acl) {

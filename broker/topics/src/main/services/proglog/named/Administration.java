@@ -1,7 +1,5 @@
 package proglog.named;
 
-import proglog.security.Subject;
-import proglog.security.Action;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -37,7 +35,9 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.PositionChange;
+import proglog.security.Action;
 import proglog.security.Authorizer;
+import proglog.security.Subject;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
 
@@ -98,7 +98,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private void requireToDiscard(MethodDescriptor<?, ?> method) {
-        permissions.require(LogsService.object(call.name()), Action.MANAGE, method.getFullMethodName());
+        permissions.require(
+                LogsService.object(call.name()), Action.MANAGE, method.getFullMethodName());
         GroupsGuard.checkDiscard(call.name(), permissions, ownsGroups, method.getFullMethodName());
     }
 

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.grpc.CallThread;
 import proglog.grpc.LogService;
@@ -24,7 +23,6 @@ import proglog.named.v1.BalancerGrpc;
 import proglog.named.v1.LogState;
 import proglog.security.Action;
 import proglog.security.Authorizer;
-import proglog.security.Subject;
 import proglog.v1.LogGrpc;
 
 /// The service `logs.v1.Logs`. A call about records or positions goes to a replica of its

@@ -124,7 +124,12 @@ final class ClusterAclTest {
 
     @Test
     void noStoredDenialLocksOutTheAdministratorOfThePolicyFile() {
-        ClusterAcl acl = acl(rules("app * alter", "app logs/cluster:access consume", "User:* logs/cluster:access deny all"));
+        ClusterAcl acl =
+                acl(
+                        rules(
+                                "app * alter",
+                                "app logs/cluster:access consume",
+                                "User:* logs/cluster:access deny all"));
 
         assertThat(acl.permits(APP, Authorizer.ACCESS, Action.CONSUME)).isFalse();
         assertThat(acl.permits(APP, Authorizer.ACCESS, Action.MANAGE)).isFalse();
@@ -233,8 +238,14 @@ final class ClusterAclTest {
                     }
                 };
 
-        assertThat(new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("pay")).permitsOnSomeTopic(APP, Action.PRODUCE)).isTrue();
-        assertThat(new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("other")).permitsOnSomeTopic(APP, Action.PRODUCE)).isFalse();
+        assertThat(
+                        new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("pay"))
+                                .permitsOnSomeTopic(APP, Action.PRODUCE))
+                .isTrue();
+        assertThat(
+                        new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("other"))
+                                .permitsOnSomeTopic(APP, Action.PRODUCE))
+                .isFalse();
     }
 
     @Test

@@ -34,7 +34,8 @@ final class ExplanationTest {
                 "ann logs/b manage | allowed by the stored rule 'ann logs/* all'",
                 "bob logs/pay describe | allowed by the stored rule 'User:* logs/pay* consume'",
                 "bob logs/payroll consume | denied by the stored rule 'bob logs/payroll deny all'",
-                "eve logs/payroll consume | denied by the stored rule 'eve logs/payroll deny describe'",
+                "eve logs/payroll consume | denied by the stored rule 'eve logs/payroll deny"
+                        + " describe'",
                 "bob logs/b manage | denied because no rule allows delete, alter-configs",
                 "bob logs/pay all | denied because no rule allows write and because no rule allows"
                         + " create, delete, alter, alter-configs",

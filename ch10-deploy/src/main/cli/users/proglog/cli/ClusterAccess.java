@@ -144,7 +144,9 @@ final class ClusterAccess implements AutoCloseable {
         }
         List.copyOf(changed.getWarningsList()).forEach(warning -> note("warning: " + warning));
         if (changed.getHasChanged() && !changed.getNamesSilentNodes()) {
-            note("warning: a node of an earlier version has responded, and does not say whether a silent node lacks the change; see proglog servers");
+            note(
+                    "warning: a node of an earlier version has responded, and does not say whether"
+                            + " a silent node lacks the change; see proglog servers");
         }
         if (changed.getLaggingNodesCount() > 0) {
             throw new OutcomeUnknownException(
