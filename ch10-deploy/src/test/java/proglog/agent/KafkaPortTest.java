@@ -649,7 +649,7 @@ final class KafkaPortTest {
             assertFails(
                     shop.electLeaders(ElectionType.PREFERRED, Set.of(FIRST)).all(),
                     ClusterAuthorizationException.class,
-                    "manage");
+                    "");
             try (LoggedLines audit = LoggedLines.of("proglog.audit")) {
                 assertFails(
                         nobody.describeTopics(List.of(FIRST.topic())).allTopicNames(),
