@@ -30,7 +30,7 @@ record RegistrySpread(Catalogue catalogue, NodeStatuses reports) {
             behind.addAll(
                     formerVoters(
                             catalogue.state(),
-                            reports.lastHeard(),
+                            reports.lastHeard(), reports.zones().keySet(),
                             name -> reports.isSilentFor(name, GONE)));
             responses.forEach((name, response) -> {
                 if (response.report()
@@ -48,9 +48,13 @@ record RegistrySpread(Catalogue catalogue, NodeStatuses reports) {
     /// The nodes that may be running although they are no voters: a large cluster removes a node
     /// from the voters seconds after it falls silent. A node has left if it has no replica, and has
     /// said that it stops, or `isGone`.
+    ///
+    /// @param heardByAny the nodes that this node or another has heard. After a restore, the
+    ///   registry also has those of the former cluster
     static Set<String> formerVoters(
-            CatalogueState all, Map<String, NodeReport> lastHeard, Predicate<String> isGone) {
+            CatalogueState all, Map<String, NodeReport> lastHeard, Set<String> heardByAny, Predicate<String> isGone) {
         Set<String> names = new TreeSet<>(all.getRegistry().getNodesMap().keySet());
+        names.retainAll(heardByAny);
         names.addAll(lastHeard.keySet());
         names.removeIf(name ->
                 lastHeard.getOrDefault(name, NodeReport.getDefaultInstance()).getIsStopping()

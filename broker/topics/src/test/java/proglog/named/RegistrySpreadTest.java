@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -18,7 +19,7 @@ final class RegistrySpreadTest {
     @Test
     void aSilentNodeCountsUntilItHasLeft() {
         Registry.Builder registry = Registry.newBuilder();
-        List.of("registered", "stopped", "gone", "holder")
+        List.of("registered", "stopped", "gone", "holder", "of the former cluster")
                 .forEach(name -> registry.putNodes(name, NodeEntry.getDefaultInstance()));
         registry.putNodes("emptied", NodeEntry.newBuilder().setIsDraining(true).build());
         CatalogueState all =
@@ -40,7 +41,7 @@ final class RegistrySpreadTest {
                         "holder",
                         stopping);
 
-        assertThat(RegistrySpread.formerVoters(all, heard, "gone"::equals))
+        assertThat(RegistrySpread.formerVoters(all, heard, Set.of("registered", "stopped", "gone", "emptied"), "gone"::equals))
                 .containsExactly("emptied", "heard", "holder", "registered");
     }
 }
