@@ -86,7 +86,12 @@ final class AccessCommandsTest {
             Result denied = run(cli, "acl check app logs/payroll consume --host 10.0.0.8");
             assertThat(denied.exitCode()).isEqualTo(7);
             assertThat(denied.printed()).contains("'app logs/payroll deny consume from 10.0.0.8'");
-            succeed(cli, "acl remove app groups/* all");
+            assertThat(run(cli, "acl remove app logs/payroll consume").printed())
+                    .contains("it has 'app logs/payroll deny consume from 10.0.0.8'");
+            succeed(cli, "acl add CN=other,O=shop logs/a read");
+            succeed(cli, "acl add other logs/b read");
+            assertThat(succeed(cli, "acl remove other --all"))
+                    .contains("removed 'other logs/b consume'", "'CN=other,O=shop logs/a consume' stays", "'User:* logs/pay* consume' stays");
 
             succeed(cli, "kill 2");
             for (String command : List.of("acl remove app --all", "user delete app")) {

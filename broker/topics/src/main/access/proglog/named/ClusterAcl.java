@@ -107,8 +107,13 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 : decide(subject, object, action).isAllowed();
     }
 
+    /// The stored rules for `subject` and for everyone, whatever their origin is.
+    Stream<Rule> rulesOf(Subject subject) {
+        return rules().of(subject);
+    }
+
     private Stream<RuleEntry> allowing(Subject subject) {
-        return rules().of(subject)
+        return rulesOf(subject)
                 .filter(rule -> rule.appliesTo(origin))
                 .map(Rule::entry)
                 .filter(rule -> !rule.getDenies());

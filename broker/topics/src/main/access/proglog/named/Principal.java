@@ -61,11 +61,6 @@ record Principal(String name, Optional<String> certificate) {
                                         .formatted(text)));
     }
 
-    /// Whether it stands for every client that `other` stands for by name.
-    boolean includes(Principal other) {
-        return name.equals(other.name) && (certificate.isEmpty() || equals(other));
-    }
-
     /// The plainest spelling in Kafka's notation.
     String spelled() {
         return name.equals(PrincipalName.EVERYONE) ? name : USER + shown();

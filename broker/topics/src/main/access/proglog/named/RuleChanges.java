@@ -66,12 +66,31 @@ record RuleChanges(StoredAccess stored, ClusterAcl acl, String node, Subject cal
         RuleLines.show(List.copyOf(removed)).stream()
                 .filter(RuleChanges::canBeTyped)
                 .forEach(line -> warn("without", line, true, changed));
-        return changed.build();
+        lines.stream().filter(RuleChanges::isForAll).forEach(line -> warnOfRest(line, changed));
+        return changed.addAllRemoved(RuleLines.show(List.copyOf(removed))).build();
+    }
+
+    private static boolean isForAll(RuleLine line) {
+        return line.getObject().isEmpty() && line.getAction().isEmpty();
+    }
+
+    // The rules for everyone, and for each distinguished name with the principal's name.
+    private void warnOfRest(RuleLine line, AccessChanged.Builder changed) {
+        Principal.of(spelled(line.getPrincipal()))
+                .map(principal -> acl.rulesOf(new Subject(principal.name())).map(Rule::entry).filter(one -> !one.getDenies()).toList())
+                .map(RuleLines::show)
+                .orElse(List.of())
+                .forEach(rest -> changed.addWarnings("the stored rule '%s' stays".formatted(RuleLines.text(rest))));
+    }
+
+    // Kafka's tools also store principals of other types.
+    private static String spelled(String typed) {
+        return typed.startsWith("Group:") ? typed : Principal.typed(typed).spelled();
     }
 
     // Kafka's tools store rules that no operator would type, and `acl list` has a line for each.
     private List<RuleEntry> find(RuleLine line, List<RuleEntry> all) {
-        if (line.getObject().isEmpty() && line.getAction().isEmpty()) {
+        if (isForAll(line)) {
             return allowing(line.getPrincipal(), all);
         }
         List<RuleEntry> asListed =
@@ -92,31 +111,39 @@ record RuleChanges(StoredAccess stored, ClusterAcl acl, String node, Subject cal
                     "'%s' comes from the policy file of %s: remove its line from every node's file"
                             .formatted(RuleLines.text(line), node));
         }
-        throw notStored("'%s'".formatted(RuleLines.text(line)));
+        RuleEntry wanted = subjectAndObject(named.getFirst());
+        throw notStored(
+                "'%s'".formatted(RuleLines.text(line)),
+                all.stream().filter(one -> subjectAndObject(one).equals(wanted)).toList());
     }
 
-    // The denials stay, because without them the principal might get what User:* has. A name also
-    // stands for each distinguished name that has it.
+    private static RuleEntry subjectAndObject(RuleEntry rule) {
+        return RuleLines.plain(rule).toBuilder().clearOperation().clearDenies().clearHost().build();
+    }
+
+    // The denials stay, because without them the principal might get what User:* has.
     private static List<RuleEntry> allowing(String typed, List<RuleEntry> all) {
-        Principal wanted = Principal.typed(typed);
+        String wanted = spelled(typed);
         List<RuleEntry> found =
                 all.stream()
-                        .filter(one -> !one.getDenies())
-                        .filter(one ->
-                                Principal.of(one.getPrincipal())
-                                        .filter(wanted::includes)
-                                        .isPresent())
+                        .filter(one -> !one.getDenies() && RuleLines.plain(one).getPrincipal().equals(wanted))
                         .toList();
         if (found.isEmpty()) {
-            throw notStored("that allows %s anything".formatted(wanted.shown()));
+            throw notStored("that allows %s anything".formatted(typed), List.of());
         }
         return found;
     }
 
-    private static RuntimeException notStored(String rule) {
+    private static RuntimeException notStored(String rule, List<RuleEntry> similar) {
+        List<String> texts = RuleLines.show(similar).stream().map(RuleLines::text).toList();
         return new IllegalArgumentException(
-                "the cluster stores no rule %s, so nothing was removed; see proglog acl list"
-                        .formatted(rule));
+                "the cluster stores no rule %s, so nothing was removed; %s"
+                        .formatted(
+                                rule,
+                                texts.isEmpty()
+                                        ? "see proglog acl list"
+                                        : "it has '%s'; name a denial with --deny, and a host with --host"
+                                                .formatted(String.join("', '", texts))));
     }
 
     private static boolean canBeTyped(RuleLine line) {

@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import java.util.function.Consumer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -106,17 +107,17 @@ final class ClusterAccess implements AutoCloseable {
 
     /// Returns whether anything has changed.
     boolean change(ChangeUserRequest request) {
-        return change(stub -> stub.changeUser(request));
+        return change(stub -> stub.changeUser(request), _ -> {});
     }
 
     /// Returns whether anything has changed.
-    boolean change(ChangeRulesRequest request) {
-        return change(stub -> stub.changeRules(request));
+    boolean change(ChangeRulesRequest request, Consumer<RuleLine> removed) {
+        return change(stub -> stub.changeRules(request), removed);
     }
 
     /// Returns whether anything has changed.
     boolean change(ImportRulesRequest request) {
-        return change(stub -> stub.importRules(request));
+        return change(stub -> stub.importRules(request), _ -> {});
     }
 
     /// Runs `removal`. If there is nothing to remove, an earlier removal may still not have reached
@@ -130,7 +131,7 @@ final class ClusterAccess implements AutoCloseable {
         }
     }
 
-    private boolean change(Function<AccessGrpc.AccessBlockingStub, AccessChanged> call) {
+    private boolean change(Function<AccessGrpc.AccessBlockingStub, AccessChanged> call, Consumer<RuleLine> removed) {
         AccessChanged changed;
         try {
             changed = call.apply(calls.withDeadlineAfter(CALL));
@@ -142,6 +143,7 @@ final class ClusterAccess implements AutoCloseable {
                             failure)
                     : explained(failure);
         }
+        changed.getRemovedList().forEach(removed);
         List.copyOf(changed.getWarningsList()).forEach(warning -> note("warning: " + warning));
         if (changed.getHasChanged() && !changed.getNamesSilentNodes()) {
             note(

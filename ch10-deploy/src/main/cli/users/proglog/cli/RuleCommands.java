@@ -52,7 +52,13 @@ final class RuleCommands {
                                 .setAction(qualified(action)));
             }
             var _ = cluster.list(); // waits until the cluster is reachable
-            return cluster.change(request.build());
+            return cluster.change(
+                    request.build(),
+                    line -> {
+                        if (objects.isEmpty()) { // the command line does not name the rules
+                            say("removed '%s %s %s'".formatted(line.getPrincipal(), line.getObject(), line.getAction()));
+                        }
+                    });
         }
 
         String text(String objects, List<String> actions) {
