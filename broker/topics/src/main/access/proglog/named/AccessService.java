@@ -138,12 +138,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
     }
 
     private CheckAccessResponse check(RuleLine request) {
-        List<String> stale =
-                refreshFor(CHECK)
-                        ? List.of()
-                        : List.of(
-                                "no majority of the nodes has confirmed the rules of %s, so they may be stale"
-                                        .formatted(node));
+        var _ = refreshFor(CHECK);
         if (stored.known().isEmpty()) {
             throw new LogUnavailableException(node + " has not loaded the cluster's rules yet");
         }
@@ -152,8 +147,6 @@ final class AccessService extends AccessGrpc.AccessImplBase {
                 .setIsAllowed(found.isAllowed())
                 .addAllReasons(found.reasons(found.isAllowed()))
                 .addAllNotes(found.notes())
-                .addAllNotes(stale)
-                .addAllNotes(stored.differences(ACL_FILES))
                 .build();
     }
 

@@ -50,7 +50,7 @@ final class Explanation {
         List<RuleEntry> asked = RuleLines.parse(line);
         if (asked.getFirst().getIsPrefix() || asked.getFirst().getDenies()) {
             throw new IllegalArgumentException(
-                    "ask about one action, on one name or on * for all names");
+                    "a request has no prefix and is no denial: ask about one name, or about all, as in logs/*");
         }
         return new Explanation(acl, node, line, asked, asked.getFirst().getName());
     }

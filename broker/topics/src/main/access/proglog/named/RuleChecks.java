@@ -19,6 +19,7 @@ import proglog.security.PrincipalName;
 final class RuleChecks {
 
     private static final String STAR = Permission.ANY_NAME;
+    private static final String ANONYMOUS = "ANONYMOUS";
     private static final int MAX_NAME_OF_REGISTRY_FORMAT = 255;
 
     private RuleChecks() {}
@@ -80,6 +81,10 @@ final class RuleChecks {
                         name.get().contains(STAR) && !name.get().equals(PrincipalName.EVERYONE),
                         "the principal '%s' matches only a certificate with a * in its name; User:* is every client"
                                 .formatted(shown))
+                .or(() ->
+                        when(
+                                name.get().equalsIgnoreCase(ANONYMOUS) && !name.get().equals(ANONYMOUS),
+                                "the clients of a PLAINTEXT listener are %s, in capitals, and not '%s'".formatted(ANONYMOUS, name.get())))
                 .or(() -> aboutSpaces("principal", name.get()));
     }
 

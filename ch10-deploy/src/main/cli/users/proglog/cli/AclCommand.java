@@ -100,6 +100,7 @@ final class AclCommand {
                     (found.getIsAllowed() ? "allowed " : "denied ")
                             + String.join(" and ", found.getReasonsList()));
             found.getNotesList().forEach(cluster::note);
+            var _ = cluster.listToShow(); // names the nodes that may decide otherwise
             exitWith(found.getIsAllowed() ? ExitCode.OK : DENIED);
         }
     }

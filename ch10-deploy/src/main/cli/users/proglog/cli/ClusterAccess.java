@@ -92,7 +92,7 @@ final class ClusterAccess implements AutoCloseable {
     /// Like [#list], and tells the user if the result may be stale, or some node may not use it.
     ListAccessResponse listToShow() {
         ListAccessResponse all = list(ListAccessRequest.newBuilder().setAsksAllNodes(true).build());
-        if (all.getLaggingNodesCount() > 0) {
+        if (all.getLaggingNodesCount() > 0 && !all.getIsStale()) {
             note(
                     "these nodes have not confirmed the stored users and rules, and may use older"
                             + " ones: "
@@ -152,7 +152,7 @@ final class ClusterAccess implements AutoCloseable {
         }
         if (changed.getLaggingNodesCount() > 0) {
             throw new OutcomeUnknownException(
-                    "%s has stored the change, but these nodes have not confirmed it: %s. A node that is cut off keeps the old users and rules: stop it or reconnect it; a stopped node loads the change when it starts. proglog acl list names such nodes until they have it"
+                    "the change is stored in %s, but these nodes have not confirmed it: %s. A node that is cut off keeps the old users and rules: stop it or reconnect it; a stopped node loads the change when it starts. proglog acl list names such nodes until they have it"
                             .formatted(name, String.join(", ", changed.getLaggingNodesList())));
         }
         return changed.getHasChanged();
@@ -176,7 +176,7 @@ final class ClusterAccess implements AutoCloseable {
         }
         return failure.getStatus().getCode() == Status.Code.PERMISSION_DENIED
                 ? new NotPermittedException(
-                        "%s; to allow it, add this line to %s: p, <name>, %s, manage"
+                        "%s; a list needs inspect on *; to allow changes, add this line to %s: p, <name>, %s, manage"
                                 .formatted(known.getMessage(), policy, Authorizer.ACCESS),
                         failure)
                 : known;
