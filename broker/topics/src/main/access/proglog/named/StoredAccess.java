@@ -124,7 +124,7 @@ public final class StoredAccess {
                         .filter(node ->
                                 node.getValue()
                                         .report()
-                                        .filter(its -> its.getUsersOfFileList().contains(name))
+                                        .filter(its -> List.copyOf(its.getUsersOfFileList()).contains(name))
                                         .isPresent())
                         .map(Map.Entry::getKey)
                         .toList();

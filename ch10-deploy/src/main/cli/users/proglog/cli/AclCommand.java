@@ -99,7 +99,7 @@ final class AclCommand {
             say(
                     (found.getIsAllowed() ? "allowed " : "denied ")
                             + String.join(" and ", found.getReasonsList()));
-            found.getNotesList().forEach(cluster::note);
+            List.copyOf(found.getNotesList()).forEach(cluster::note);
             var _ = cluster.listToShow(); // names the nodes that may decide otherwise
             exitWith(found.getIsAllowed() ? ExitCode.OK : DENIED);
         }

@@ -98,7 +98,7 @@ final class ClusterAccess implements AutoCloseable {
                             + " ones: "
                             + String.join(", ", all.getLaggingNodesList()));
         }
-        all.getNotesList().forEach(this::note);
+        List.copyOf(all.getNotesList()).forEach(this::note);
         if (all.getIsStale()) {
             note("no majority of the nodes has confirmed this list, so it may be stale");
         }
