@@ -91,7 +91,10 @@ final class AccessCommandsTest {
             succeed(cli, "acl add CN=other,O=shop logs/a read");
             succeed(cli, "acl add other logs/b read");
             assertThat(succeed(cli, "acl remove other --all"))
-                    .contains("removed 'other logs/b consume'", "'CN=other,O=shop logs/a consume' stays", "'User:* logs/pay* consume' stays");
+                    .contains(
+                            "removed 'other logs/b consume'",
+                            "'CN=other,O=shop logs/a consume' stays",
+                            "'User:* logs/pay* consume' stays");
 
             succeed(cli, "kill 2");
             for (String command : List.of("acl remove app --all", "user delete app")) {

@@ -50,7 +50,8 @@ final class Explanation {
         List<RuleEntry> asked = RuleLines.parse(line);
         if (asked.getFirst().getIsPrefix() || asked.getFirst().getDenies()) {
             throw new IllegalArgumentException(
-                    "a request has no prefix and is no denial: ask about one name, or about all, as in logs/*");
+                    "a request has no prefix and is no denial: ask about one name, or about all, as"
+                            + " in logs/*");
         }
         return new Explanation(acl, node, line, asked, asked.getFirst().getName());
     }

@@ -77,10 +77,16 @@ record RuleChanges(StoredAccess stored, ClusterAcl acl, String node, Subject cal
     // The rules for everyone, and for each distinguished name with the principal's name.
     private void warnOfRest(RuleLine line, AccessChanged.Builder changed) {
         Principal.of(spelled(line.getPrincipal()))
-                .map(principal -> acl.rulesOf(new Subject(principal.name())).map(Rule::entry).filter(one -> !one.getDenies()).toList())
+                .map(principal ->
+                        acl.rulesOf(new Subject(principal.name()))
+                                .map(Rule::entry)
+                                .filter(one -> !one.getDenies())
+                                .toList())
                 .map(RuleLines::show)
                 .orElse(List.of())
-                .forEach(rest -> changed.addWarnings("the stored rule '%s' stays".formatted(RuleLines.text(rest))));
+                .forEach(rest ->
+                        changed.addWarnings(
+                                "the stored rule '%s' stays".formatted(RuleLines.text(rest))));
     }
 
     // Kafka's tools also store principals of other types.
@@ -126,7 +132,9 @@ record RuleChanges(StoredAccess stored, ClusterAcl acl, String node, Subject cal
         String wanted = spelled(typed);
         List<RuleEntry> found =
                 all.stream()
-                        .filter(one -> !one.getDenies() && RuleLines.plain(one).getPrincipal().equals(wanted))
+                        .filter(one ->
+                                !one.getDenies()
+                                        && RuleLines.plain(one).getPrincipal().equals(wanted))
                         .toList();
         if (found.isEmpty()) {
             throw notStored("that allows %s anything".formatted(typed), List.of());

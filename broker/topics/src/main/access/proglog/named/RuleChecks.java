@@ -83,8 +83,10 @@ final class RuleChecks {
                                 .formatted(shown))
                 .or(() ->
                         when(
-                                name.get().equalsIgnoreCase(ANONYMOUS) && !name.get().equals(ANONYMOUS),
-                                "the clients of a PLAINTEXT listener are %s, in capitals, and not '%s'".formatted(ANONYMOUS, name.get())))
+                                name.get().equalsIgnoreCase(ANONYMOUS)
+                                        && !name.get().equals(ANONYMOUS),
+                                "the clients of a PLAINTEXT listener are %s, in capitals, and not '%s'"
+                                        .formatted(ANONYMOUS, name.get())))
                 .or(() -> aboutSpaces("principal", name.get()));
     }
 

@@ -124,7 +124,9 @@ public final class StoredAccess {
                         .filter(node ->
                                 node.getValue()
                                         .report()
-                                        .filter(its -> List.copyOf(its.getUsersOfFileList()).contains(name))
+                                        .filter(its ->
+                                                List.copyOf(its.getUsersOfFileList())
+                                                        .contains(name))
                                         .isPresent())
                         .map(Map.Entry::getKey)
                         .toList();

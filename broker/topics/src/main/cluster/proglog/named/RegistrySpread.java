@@ -30,7 +30,8 @@ record RegistrySpread(Catalogue catalogue, NodeStatuses reports) {
             behind.addAll(
                     formerVoters(
                             catalogue.state(),
-                            reports.lastHeard(), reports.zones().keySet(),
+                            reports.lastHeard(),
+                            reports.zones().keySet(),
                             name -> reports.isSilentFor(name, GONE)));
             responses.forEach((name, response) -> {
                 if (response.report()
@@ -52,7 +53,10 @@ record RegistrySpread(Catalogue catalogue, NodeStatuses reports) {
     /// @param heardByAny the nodes that this node or another has heard. After a restore, the
     ///   registry also has those of the former cluster
     static Set<String> formerVoters(
-            CatalogueState all, Map<String, NodeReport> lastHeard, Set<String> heardByAny, Predicate<String> isGone) {
+            CatalogueState all,
+            Map<String, NodeReport> lastHeard,
+            Set<String> heardByAny,
+            Predicate<String> isGone) {
         Set<String> names = new TreeSet<>(all.getRegistry().getNodesMap().keySet());
         names.retainAll(heardByAny);
         names.addAll(lastHeard.keySet());

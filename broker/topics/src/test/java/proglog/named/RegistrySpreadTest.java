@@ -1,10 +1,10 @@
 package proglog.named;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
@@ -41,7 +41,12 @@ final class RegistrySpreadTest {
                         "holder",
                         stopping);
 
-        assertThat(RegistrySpread.formerVoters(all, heard, Set.of("registered", "stopped", "gone", "emptied"), "gone"::equals))
+        assertThat(
+                        RegistrySpread.formerVoters(
+                                all,
+                                heard,
+                                Set.of("registered", "stopped", "gone", "emptied"),
+                                "gone"::equals))
                 .containsExactly("emptied", "heard", "holder", "registered");
     }
 }

@@ -55,7 +55,8 @@ final class RuleChecksTest {
     @Test
     void warnsOfWhatARuleDoesNotDo() {
         assertThat(RuleChecks.warnings(READ)).isEmpty();
-        assertThat(warnings(READ.toBuilder().setPrincipal("User:anonymous"))).contains("in capitals");
+        assertThat(warnings(READ.toBuilder().setPrincipal("User:anonymous")))
+                .contains("in capitals");
         assertThat(warnings(READ.toBuilder().setPrincipal("User:app\r")))
                 .contains("control character");
         assertThat(warnings(READ.toBuilder().setName("a "))).contains("a space at an end");

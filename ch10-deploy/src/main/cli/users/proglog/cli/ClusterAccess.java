@@ -1,6 +1,5 @@
 package proglog.cli;
 
-import java.util.function.Consumer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -9,6 +8,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -131,7 +131,9 @@ final class ClusterAccess implements AutoCloseable {
         }
     }
 
-    private boolean change(Function<AccessGrpc.AccessBlockingStub, AccessChanged> call, Consumer<RuleLine> removed) {
+    private boolean change(
+            Function<AccessGrpc.AccessBlockingStub, AccessChanged> call,
+            Consumer<RuleLine> removed) {
         AccessChanged changed;
         try {
             changed = call.apply(calls.withDeadlineAfter(CALL));

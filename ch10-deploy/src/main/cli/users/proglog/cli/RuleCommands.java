@@ -56,7 +56,12 @@ final class RuleCommands {
                     request.build(),
                     line -> {
                         if (objects.isEmpty()) { // the command line does not name the rules
-                            say("removed '%s %s %s'".formatted(line.getPrincipal(), line.getObject(), line.getAction()));
+                            say(
+                                    "removed '%s %s %s'"
+                                            .formatted(
+                                                    line.getPrincipal(),
+                                                    line.getObject(),
+                                                    line.getAction()));
                         }
                     });
         }
