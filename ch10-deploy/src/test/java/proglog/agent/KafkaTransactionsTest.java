@@ -118,14 +118,9 @@ final class KafkaTransactionsTest {
         }
         String id = admin.describeCluster().nodes().get().iterator().next().idString();
         var broker = new ConfigResource(ConfigResource.Type.BROKER, id);
-        assertThat(
-                        admin.describeConfigs(List.of(broker))
-                                .all()
-                                .get()
-                                .get(broker)
-                                .get("transaction.max.timeout.ms")
-                                .value())
-                .isEqualTo("3600000");
+        assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
+                .map(settings -> settings.get("transaction.max.timeout.ms").value())
+                .containsExactly("3600000");
     }
 
     private void write(KafkaProducer<String, String> producer, String value) {
