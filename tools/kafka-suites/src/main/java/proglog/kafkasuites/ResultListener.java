@@ -39,7 +39,6 @@ record ResultListener(String method, Consumer<Result> results) implements TestEx
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult end) {
         end.getThrowable().ifPresent(failure -> logger.error("{} failed", name(test), failure));
-        Stage.clear();
         List<Throwable> causes =
                 Stream.iterate(
                                 end.getThrowable().orElse(null),
@@ -58,6 +57,7 @@ record ResultListener(String method, Consumer<Result> results) implements TestEx
         if (test.isTest() || outcome != Outcome.PASSED) {
             results.accept(new Result(name(test), outcome, describe(causes)));
         }
+        Stage.clear(); // last, because JUnit swallows a listener's exception
     }
 
     private String name(TestIdentifier test) {

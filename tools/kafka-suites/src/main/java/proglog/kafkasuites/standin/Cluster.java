@@ -1,7 +1,6 @@
 package proglog.kafkasuites.standin;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,7 +130,8 @@ final class Cluster implements AutoCloseable {
         try {
             Utils.delete(data.toFile());
         } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+            // A node that has not stopped in time still writes. The worker's end deletes the rest.
+            logger.warn("cannot delete {} yet", data, failure);
         }
         logger.info("the nodes have stopped");
     }
