@@ -20,6 +20,7 @@
     <!-- Kafka's version. Its tests read their display names, which JUnit 6 writes differently. -->
     <junit.version>5.13.1</junit.version>
     <mockito.version>5.20.0</mockito.version>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Kafka's tests come with the libraries that their makers have chosen, and are started by name. -->
     <enforcer.skip>true</enforcer.skip>
