@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -59,9 +62,18 @@ final class AccessOracleTest {
     private static final List<String> USERS = List.of("ann", "bob", "");
 
     private final Random random = new Random(SEED);
+    private final Map<String, Set<ScramMechanism>> mechanisms = new HashMap<>(); // by user
 
     /// One request, whose outcome is a text that does not depend on any order.
-    private record Step(String name, Function<Admin, String> outcome) {}
+    private record Step(
+            String name,
+            Function<Admin, String> outcome,
+            List<UserScramCredentialAlteration> credentials) {
+
+        Step(String name, Function<Admin, String> outcome) {
+            this(name, outcome, List.of());
+        }
+    }
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -82,9 +94,15 @@ final class AccessOracleTest {
                 assertThat(kafka.describeCluster().nodes().get()).hasSize(1);
                 for (int i = 0; i < STEPS; i++) {
                     Step change = random.nextBoolean() ? aboutBindings() : aboutUsers();
+                    String ofKafka = change.outcome().apply(kafka);
                     assertThat(change.outcome().apply(node))
                             .as("seed %s, step %s: %s", SEED, i, change.name())
-                            .isEqualTo(change.outcome().apply(kafka));
+                            .isEqualTo(ofKafka);
+                    for (var one : change.credentials()) {
+                        if (ofKafka.contains(one.user() + ": null") && !one.user().isEmpty()) {
+                            endReplacedPassword(one, kafka);
+                        }
+                    }
                     // Kafka's broker learns of a change some time after its controller.
                     Step list = list();
                     String shown = list.outcome().apply(node);
@@ -217,7 +235,27 @@ final class AccessOracleTest {
                                         .entrySet()
                                         .stream()
                                         .map(one -> one.getKey() + ": " + outcome(one.getValue()))
-                                        .toList()));
+                                        .toList()),
+                changes);
+    }
+
+    // The manual's difference "replaced credentials": Kafka needs a further request for it.
+    private void endReplacedPassword(UserScramCredentialAlteration made, Admin kafka)
+            throws Exception {
+        Set<ScramMechanism> held =
+                mechanisms.computeIfAbsent(made.user(), _ -> EnumSet.noneOf(ScramMechanism.class));
+        if (made instanceof UserScramCredentialDeletion deletion) {
+            held.remove(deletion.mechanism());
+        } else if (made instanceof UserScramCredentialUpsertion upsertion
+                && !held.add(upsertion.credentialInfo().mechanism())) {
+            for (ScramMechanism other : List.copyOf(held)) {
+                if (other != upsertion.credentialInfo().mechanism()) {
+                    held.remove(other);
+                    var deletion = new UserScramCredentialDeletion(made.user(), other);
+                    kafka.alterUserScramCredentials(List.of(deletion)).all().get();
+                }
+            }
+        }
     }
 
     private UserScramCredentialAlteration alteration() {
