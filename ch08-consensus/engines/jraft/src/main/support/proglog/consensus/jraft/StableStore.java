@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,13 @@ import proglog.storage.DurableFiles;
 /// A new file is written, synced and renamed, so that the disk has the old vote or the new one. If
 /// that fails, the node stops and the caller gets an exception: JRaft ignores the returned `false`,
 /// and would grant the vote.
+///
+/// A vote must succeed on a full disk, where another writer would take any block that becomes free.
+/// So the store keeps two blocks, and the file of the previous vote becomes the room for the next:
+///
+/// ```text
+///   vote.room ─▶ vote.tmp ─▶ vote ─▶ vote.old ─▶ vote.room
+/// ```
 final class StableStore implements RaftMetaStorage {
 
     private static final Logger logger = LoggerFactory.getLogger(StableStore.class);
@@ -46,12 +54,11 @@ final class StableStore implements RaftMetaStorage {
     static StableStore open(Path directory) throws IOException {
         DurableFiles.createDirectories(directory);
         Path file = directory.resolve("vote");
-        Files.deleteIfExists(aside(file));
         // An earlier process may have crashed after the rename, before it synced the directory.
         DurableFiles.syncDirectory(directory);
         Vote vote = Files.exists(file) ? Vote.decode(Files.readAllBytes(file), file) : Vote.NEVER;
         StableStore store = new StableStore(file, vote);
-        store.keepRoom();
+        store.reserve();
         return store;
     }
 
@@ -61,6 +68,10 @@ final class StableStore implements RaftMetaStorage {
 
     private static Path room(Path file) {
         return file.resolveSibling("vote.room");
+    }
+
+    private static Path previous(Path file) {
+        return file.resolveSibling("vote.old");
     }
 
     @Override
@@ -97,14 +108,54 @@ final class StableStore implements RaftMetaStorage {
         return store(Vote.of(term, peer));
     }
 
-    /// Reserves a block of the disk for the next vote, which must succeed on a full disk, too. The
-    /// block of the previous vote has just become free.
-    private void keepRoom() {
+    // A crash may have left the room under another name, or the vote under two.
+    private void reserve() throws IOException {
+        Path previous = previous(file);
+        if (Files.exists(file) && Files.exists(previous) && Files.isSameFile(file, previous)) {
+            Files.delete(previous);
+        }
+        for (Path left : List.of(aside(file), previous)) {
+            if (Files.isRegularFile(left) && Files.notExists(room(file))) {
+                Files.move(left, room(file), StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        Files.deleteIfExists(aside(file));
+        allocate(room(file));
+        if (Files.exists(file)) {
+            Files.deleteIfExists(previous);
+        } else {
+            allocate(previous); // the first vote has no predecessor
+        }
+    }
+
+    private static void allocate(Path room) {
         try {
-            Files.write(room(file), new byte[ROOM_BYTES]);
+            if (room.toFile().length() == 0) {
+                Files.write(room, new byte[ROOM_BYTES]);
+            }
         } catch (IOException e) { // then the next vote needs a free block
             logger.debug("no block is reserved for the next vote", e);
         }
+    }
+
+    private void keepPrevious() {
+        try {
+            if (Files.exists(file)) {
+                Files.createLink(previous(file), file);
+            }
+        } catch (IOException e) { // then another block is reserved
+            logger.debug("the block of the previous vote cannot be kept", e);
+        }
+    }
+
+    // The rename of the vote is synced, so no crash makes the room the vote again.
+    private void keepRoom() {
+        try {
+            Files.move(previous(file), room(file), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) { // then another block is reserved
+            logger.debug("the block of the previous vote is not reused", e);
+        }
+        allocate(room(file));
     }
 
     private void write(Vote next) throws IOException {
@@ -118,6 +169,7 @@ final class StableStore implements RaftMetaStorage {
             written.setLength(bytes.length);
             written.getFD().sync();
         }
+        keepPrevious();
         DurableFiles.rename(aside, file);
     }
 

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.CorruptLogException;
@@ -103,6 +104,40 @@ final class StableStoreTest {
 
         assertThat(Files.isSameFile(file, reserved)).isTrue();
         assertThat(room).isNotEmptyFile();
+    }
+
+    // On a full disk, another writer would take a block that becomes free.
+    @Test
+    void takesTurnsBetweenTheTwoBlocksThatItHasReservedAtFirst() throws IOException {
+        var _ = StableStore.open(directory);
+        List<Path> blocks =
+                List.of(
+                        Files.createLink(directory.resolve("even"), directory.resolve("vote.room")),
+                        Files.createLink(directory.resolve("odd"), directory.resolve("vote.old")));
+        assertThat(blocks).allSatisfy(block -> assertThat(block).isNotEmptyFile());
+
+        for (int term = 0; term < 4; term++) {
+            StableStore.open(directory).setTermAndVotedFor(term, term < 2 ? A : PeerId.emptyPeer());
+
+            assertThat(Files.isSameFile(file, blocks.get(term % 2))).isTrue();
+            assertThat(StableStore.open(directory).getTerm()).isEqualTo(term);
+        }
+    }
+
+    @Test
+    void neverWritesIntoTheVoteThatACrashHasLeftUnderTwoNames() throws IOException {
+        StableStore.open(directory).setTerm(7);
+        Path aside = Files.move(directory.resolve("vote.room"), directory.resolve("vote.tmp"));
+        Path reserved = Files.createLink(directory.resolve("reserved"), aside);
+        Files.createLink(directory.resolve("vote.old"), file);
+
+        StableStore store = StableStore.open(directory);
+        assertThat(store.getTerm()).isEqualTo(7);
+        store.setTerm(8);
+
+        assertThat(Files.isSameFile(file, reserved)).isTrue();
+        assertThat(Vote.decode(Files.readAllBytes(directory.resolve("vote.room")), file).term())
+                .isEqualTo(7);
     }
 
     @Test
