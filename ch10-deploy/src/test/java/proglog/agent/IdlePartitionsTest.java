@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,32 @@ final class IdlePartitionsTest {
                 assertThat(TestLogs.values(client.log("orders:1")))
                         .containsExactly("first", "while it is down");
             }
+        }
+    }
+
+    // Raft's own timer would take over seven election timeouts, which is longer than a test waits.
+    @Test
+    void loseALeaderThatReachesNoFollower() throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            NODES.forEach(node -> agents.settings(node).put(Setting.ELECTION_TIMEOUT, "15s"));
+            agents.startThree();
+            String leader;
+            try (Proglog client = agents.connect("root")) {
+                client.logs().create("orders").append(Message.of("first"));
+                awaitRest(agents, NODES);
+                leader = client.logs().describe("orders").getLeader();
+            }
+            BooleanSupplier leads =
+                    () ->
+                            agents.admin(leader, "/metrics")
+                                    .body()
+                                    .lines()
+                                    .anyMatch(line -> line.matches("proglog_logs_leading.* 1.0"));
+            Background.until(leads);
+
+            NODES.stream().filter(node -> !node.equals(leader)).forEach(agents::stop);
+
+            Background.until(() -> !leads.getAsBoolean());
         }
     }
 

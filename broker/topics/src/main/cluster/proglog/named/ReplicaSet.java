@@ -133,6 +133,18 @@ record ReplicaSet(
                 > voters().filter(replica -> !replica.getNode().equals(node)).count();
     }
 
+    /// Whether `node` reaches no majority of the voters, because their nodes have fallen silent.
+    ///
+    /// @param isSilent whether a node without a report has not responded for some time
+    boolean isCutOff(String node, Predicate<String> isSilent) {
+        long silent =
+                voters().map(CopyState::getNode)
+                        .filter(other -> !other.equals(node) && reports.apply(other).isEmpty())
+                        .filter(isSilent)
+                        .count();
+        return silent > 0 && 2 * silent >= voters().count();
+    }
+
     private long workingVotersBesides(String node) {
         return voters().map(CopyState::getNode)
                 .filter(other -> !other.equals(node) && works(other))

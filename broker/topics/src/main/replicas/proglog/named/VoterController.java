@@ -20,8 +20,9 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
 /// Manages the Raft group of an open replica. On the leader, the controller makes the voters match
-/// the catalogue. On a follower, it starts an election when the leader's node is down. The
-/// reconciler's thread calls [#look], and each step runs in one of the [Lanes].
+/// the catalogue, and steps down when most of their nodes are down. On a follower, it starts an
+/// election when the leader's node is down. The reconciler's thread calls [#look], and each step
+/// runs in one of the [Lanes].
 final class VoterController {
 
     private static final Logger logger = LoggerFactory.getLogger(VoterController.class);
@@ -30,6 +31,7 @@ final class VoterController {
     private static final Duration STEADY =
             Duration.ofSeconds(5); // before a node gets leadership back
     private static final Duration ELECTION = Duration.ofSeconds(2);
+    private static final Duration QUORUM_PERIOD = Duration.ofMillis(250);
     private static final int FEW_ELECTIONS = 32;
     private static final int MAX_LAG = 16; // entries, of a node that is to lead
 
@@ -45,6 +47,7 @@ final class VoterController {
     private volatile List<ClusterNode> voters = List.of(); // written by the reconciler's thread
     // For the reconciler's thread.
     private Optional<Deadline> steady = Optional.empty(); // the preferred leader is fit till then
+    private Deadline nextQuorumCheck = Deadline.after(Duration.ZERO);
     private boolean isInLine;
     private boolean hasPlans;
     private long votersAtIndex = -1;
@@ -124,6 +127,9 @@ final class VoterController {
         turns.see(term, System.nanoTime());
         Optional<VoterStep> change = now.isSelf() ? voterChange(partition) : Optional.empty();
         hasPlans = change.isPresent() || mayReturn;
+        if (now.isSelf()) {
+            checkQuorum(partition);
+        }
         if (isItsTurn(partition, term, leaderless)) {
             var _ = begin(node.lanes().elections(), partition, Urgency.NONE, () -> stand(term));
         } else if (change.isPresent() && pause.hasPassed()) {
@@ -140,6 +146,24 @@ final class VoterController {
                             partition,
                             Urgency.NONE,
                             () -> returnLeadership(partition));
+        }
+    }
+
+    // The followers of a leader that is cut off elect another by their reports, long before Raft's
+    // own timer would depose it. Raft has the last word, since it may hear a node that sends no
+    // reports; an awake leader sends a heartbeat within two election timeouts.
+    private void checkQuorum(LogState partition) {
+        Duration timeout = node.config().electionTimeout();
+        if (nextQuorumCheck.hasPassed()
+                && reports.replicas(partition)
+                        .isCutOff(node.name(), other -> reports.isSilentFor(other, timeout))) {
+            nextQuorumCheck = Deadline.after(QUORUM_PERIOD);
+            var _ =
+                    begin(
+                            node.lanes().elections(),
+                            partition,
+                            Urgency.NONE,
+                            () -> JRaftGroups.checkQuorum(raft, timeout.multipliedBy(2)));
         }
     }
 

@@ -164,6 +164,21 @@ final class ReplicaSetTest {
     }
 
     @Test
+    void aNodeIsCutOffOnceHalfOfTheVotersHaveNoReportAndAreSilent() {
+        reports("b", CopyReport.newBuilder());
+        assertThat(replicas().isCutOff("a", _ -> true)).isFalse();
+
+        responses.remove("b");
+        assertThat(replicas().isCutOff("a", "c"::equals)).isFalse();
+        assertThat(replicas().isCutOff("a", _ -> true)).isTrue();
+
+        partition = partition.toBuilder().removeCopies(2).build();
+        assertThat(replicas().isCutOff("a", _ -> true)).isTrue();
+        partition = partition.toBuilder().removeCopies(1).build();
+        assertThat(replicas().isCutOff("a", _ -> true)).isFalse();
+    }
+
+    @Test
     void aLeavingReplicaInSyncStandsInForTheJoiningOne() {
         List.of("a", "b", "c", "d").forEach(node -> reports(node, open(5)));
         partition =

@@ -19,6 +19,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,9 @@ final class LockedNode extends NodeImpl {
     private static final long READ_MILLIS = 200;
     private static final long CHANGE_MILLIS = 5_000;
     private static final ScopedValue<Boolean> CONFIRMING_READ = ScopedValue.newInstance();
+    private static final ScopedValue<Duration> ALLOWED_SILENCE = ScopedValue.newInstance();
+    private static final Method CHECK_QUORUM =
+            PrivateField.method(NodeImpl.class, "handleStepDownTimeout");
 
     private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
     private volatile Configuration voters = new Configuration(); // any thread may replace it
@@ -79,12 +83,30 @@ final class LockedNode extends NodeImpl {
     // A leader that has just woken has not asked its followers yet. A node that is slow as a whole
     // would make all its leaders step down. No read relies on this time.
     private long heardMillis(ReplicatorGroup group, PeerId peer) {
-        return watches.stream().anyMatch(watch -> watch.vouchesFor(peer))
-                ? Utils.monotonicMs()
-                : Math.min(
-                        Utils.monotonicMs(),
-                        Math.max(quiescence.wokeMillis(), group.getLastRpcSendTimestamp(peer))
-                                + slowness.apply(peer).toMillis());
+        long now = Utils.monotonicMs();
+        if (watches.stream().anyMatch(watch -> watch.vouchesFor(peer))) {
+            return now;
+        }
+        long heard = group.getLastRpcSendTimestamp(peer);
+        long grace = slowness.apply(peer).toMillis();
+        if (ALLOWED_SILENCE.isBound()) {
+            boolean isSilent = now - heard > ALLOWED_SILENCE.get().toMillis() + grace;
+            return isSilent ? now - 2L * getOptions().getElectionTimeoutMs() : now;
+        }
+        return Math.min(now, Math.max(quiescence.wokeMillis(), heard) + grace);
+    }
+
+    /// Runs JRaft's periodic check of the leader's majority now, with `silence` in place of the
+    /// election timeout. It waits for the lock.
+    void checkQuorum(Duration silence) {
+        ScopedValue.where(ALLOWED_SILENCE, silence)
+                .run(() -> {
+                    try {
+                        CHECK_QUORUM.invoke(this);
+                    } catch (ReflectiveOperationException failure) {
+                        throw new IllegalStateException("the quorum was not checked", failure);
+                    }
+                });
     }
 
     /// The watches of nodes that are about to become voters. JRaft takes a node that one of them

@@ -218,6 +218,10 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         return raft.log().nextIndex() - 1;
     }
 
+    void checkQuorum(Duration silence) {
+        raft.node().checkQuorum(silence);
+    }
+
     void standForElection(long term) {
         EarlyElection.begin(raft, term);
     }

@@ -1,5 +1,6 @@
 package proglog.consensus.jraft;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import proglog.CommitLogException;
@@ -14,8 +15,9 @@ import proglog.consensus.StoredEntry;
 ///
 /// They share threads, the memory for commands in flight, and the rate of catching up. To cost
 /// little while they are idle, they send heartbeats ten times less often, and would wait ten times
-/// as long for a dead leader. Their owner watches the other nodes once for all of them, and calls
-/// [#standForElection]. It may also stop all timers of an idle group: see [Quiescence].
+/// as long for a dead leader or a lost majority. Their owner watches the other nodes once for all
+/// of them, and calls [#standForElection] and [#checkQuorum]. It may also stop all timers of an
+/// idle group: see [Quiescence].
 public final class JRaftGroups {
 
     private final GroupResources resources;
@@ -77,6 +79,15 @@ public final class JRaftGroups {
     /// @param group what an [#engine] has started
     public static void standForElection(Consensus<?> group, long term) {
         ((JRaftConsensus<?>) group).standForElection(term);
+    }
+
+    /// Makes this node step down, if it leads and no majority of the voters has responded within
+    /// `silence`. A quiescent leader has asked no voter, so the caller must know by other means
+    /// that they are down. It waits for Raft's lock.
+    ///
+    /// @param group what an [#engine] has started
+    public static void checkQuorum(Consensus<?> group, Duration silence) {
+        ((JRaftConsensus<?>) group).checkQuorum(silence);
     }
 
     /// The entry that a `record` in the files of a Raft log holds; empty if it holds none.

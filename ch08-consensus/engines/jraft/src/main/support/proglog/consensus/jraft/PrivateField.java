@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +27,19 @@ record PrivateField(Object owner, Field field) {
         throw new IllegalStateException(
                 "this version of JRaft is not known: %s has no field %s"
                         .formatted(owner.getClass(), name));
+    }
+
+    /// The private method `name` of `type`, which has no parameters.
+    static Method method(Class<?> type, String name) {
+        try {
+            Method method = type.getDeclaredMethod(name);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(
+                    "this version of JRaft is not known: %s has no method %s".formatted(type, name),
+                    e);
+        }
     }
 
     /// The value at the end of a `path` of fields.

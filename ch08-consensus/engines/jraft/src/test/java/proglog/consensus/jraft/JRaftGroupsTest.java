@@ -77,15 +77,14 @@ final class JRaftGroupsTest {
                                         engines.engine(config, network).start(machine)));
             }
         }
-        for (List<TestNode> group : groups) {
-            TestNode first = group.getFirst();
-            Background.until(() -> {
-                JRaftGroups.standForElection(
-                        first.consensus(), JRaftGroups.term(first.consensus()));
-                return Deadline.after(Duration.ofSeconds(3))
-                        .poll(Duration.ofMillis(5), first::leads);
-            });
-        }
+        groups.forEach(group -> elect(group.getFirst()));
+    }
+
+    private static void elect(TestNode member) {
+        Background.until(() -> {
+            JRaftGroups.standForElection(member.consensus(), JRaftGroups.term(member.consensus()));
+            return Deadline.after(Duration.ofSeconds(3)).poll(Duration.ofMillis(5), member::leads);
+        });
     }
 
     private Engine engine(ConsensusConfig config, PeerNetwork network) {
@@ -196,6 +195,24 @@ final class JRaftGroupsTest {
         Background.until(() ->
                 group.stream().allMatch(member -> member.machine().applied().contains("after")));
         assertThat(members).noneMatch(Quiescence::isQuiescent);
+    }
+
+    @Test
+    void aLeaderThatHasJustWokenStepsDownIfNoMajorityHasRespondedInTheGivenTime() {
+        List<TestNode> group = groups.get(GROUPS - 2);
+        TestNode leader = group.getFirst();
+        Quiescence quiescence = Quiescence.of(leader.consensus());
+        TestNode.get(leader.propose("heard"));
+        JRaftGroups.checkQuorum(leader.consensus(), Duration.ofDays(1));
+        assertThat(raft(leader).isLeader()).isTrue();
+
+        Background.until(() -> quiescence.quiesce(Duration.ZERO));
+        quiescence.wake();
+        // No response is that recent, whatever grace a slow node gets.
+        JRaftGroups.checkQuorum(leader.consensus(), Duration.ofDays(-1));
+        assertThat(raft(leader).isLeader()).isFalse();
+        Background.until(() -> !leader.leads());
+        elect(leader);
     }
 
     // JRaft holds that lock while it waits for the disk to store a vote.
