@@ -13,6 +13,7 @@ import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.record.internal.RecordsSend;
 import proglog.Bytes;
 import proglog.LogRecord;
+import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.named.Committed;
 import proglog.named.Partition;
@@ -63,12 +64,13 @@ final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Rea
     /// The same for a `read_committed` consumer, which gets no aborted record.
     static FetchedRecords readCommitted(
             Partition partition, OffsetRange offsets, Room room, FetchMemory memory) {
-        return read(
-                partition,
-                offsets,
-                partition.transactions().committedFrom(offsets.first()),
-                room,
-                memory);
+        long compactedEnd = partition.compactedEnd();
+        Committed committed = partition.transactions().committedFrom(offsets.first());
+        FetchedRecords fetched = read(partition, offsets, committed, room, memory);
+        if (partition.compactedEnd() < compactedEnd) {
+            throw new LogUnavailableException("the compacted records were deleted meanwhile");
+        }
+        return fetched;
     }
 
     private static FetchedRecords read(

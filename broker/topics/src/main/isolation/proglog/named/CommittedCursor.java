@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.LogCursor;
@@ -19,23 +20,30 @@ final class CommittedCursor implements LogCursor {
     private static final int READ_THROUGH = 256; // a new cursor is cheaper than more records
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(1);
     private static final Duration FUTURE = Duration.ofDays(365);
+    private static final Committed NOTHING = new Committed(0, List.of());
 
     private final CommitLog log;
     private final PartitionTransactions transactions;
     private final Semaphore changes = new Semaphore(0);
     private final Consensus.Registration watch;
-    private Committed known = new Committed(0, List.of());
+    private Committed known = NOTHING;
+    private long compactedEnd; // when `known` was learned
     private long position; // the next record has this offset or a later one
     private LogCursor records;
     private long recordsPosition;
 
-    CommittedCursor(CommitLog log, Partition partition, long offset) {
+    /// @param watch registers what runs when there may be more records
+    CommittedCursor(
+            CommitLog log,
+            PartitionTransactions transactions,
+            Function<Runnable, Consensus.Registration> watch,
+            long offset) {
         this.log = log;
-        this.transactions = partition.transactions();
+        this.transactions = transactions;
         this.position = transactions.skipTrimmedAborts(offset);
         this.records = log.follow(position);
         this.recordsPosition = position;
-        this.watch = partition.watch(this::wake);
+        this.watch = watch.apply(this::wake);
     }
 
     // The permits of a client that does not read must not overflow.
@@ -56,6 +64,10 @@ final class CommittedCursor implements LogCursor {
             }
             LogRecord record = records.next();
             recordsPosition = record.offset() + 1;
+            if (position < compactedEnd && transactions.compactedEnd() < compactedEnd) {
+                known = NOTHING; // the record may be one of Raft's log
+                continue;
+            }
             position = Math.max(position, record.offset()); // compaction leaves gaps
             if (record.offset() == position
                     && position < known.end()
@@ -86,7 +98,8 @@ final class CommittedCursor implements LogCursor {
     private boolean skipAborted() {
         while (true) {
             if (position >= known.end()) {
-                known = transactions.committedFrom(position);
+                compactedEnd = transactions.compactedEnd();
+                known = transactions.committedFrom(position, compactedEnd);
             }
             if (position >= known.end()) {
                 return false;

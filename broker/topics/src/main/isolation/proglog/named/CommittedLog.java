@@ -42,12 +42,18 @@ record CommittedLog(CommitLog log, Partition partition) implements CommitLog {
         if (!there.contains(offset)) {
             throw new OffsetOutOfRangeException(offset, there);
         }
-        var aborted = partition.transactions().committedFrom(offset).abortedAt(offset);
+        long compactedEnd = partition.compactedEnd();
+        var aborted =
+                partition.transactions().committedFrom(offset, compactedEnd).abortedAt(offset);
         if (aborted.isPresent()) {
             throw new OffsetOutOfRangeException(
                     offset, new OffsetRange(aborted.get().next(), there.next()));
         }
-        return log.read(offset, Consistency.LOCAL, deadline);
+        LogRecord record = log.read(offset, Consistency.LOCAL, deadline);
+        if (partition.compactedEnd() < compactedEnd) {
+            throw new LogUnavailableException("the compacted records were deleted meanwhile");
+        }
+        return record;
     }
 
     private OffsetRange held(Consistency consistency, Deadline deadline) {
@@ -81,7 +87,7 @@ record CommittedLog(CommitLog log, Partition partition) implements CommitLog {
 
     @Override
     public LogCursor follow(long offset) {
-        return new CommittedCursor(log, partition, offset);
+        return new CommittedCursor(log, partition.transactions(), partition::watch, offset);
     }
 
     @Override

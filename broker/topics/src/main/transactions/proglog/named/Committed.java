@@ -6,7 +6,8 @@ import proglog.OffsetRange;
 
 /// What a reader of committed records may read from some offset on: every record below `end` that
 /// is not `aborted`. The reader gets it before it reads those records. It then stays true, even if
-/// the partition is trimmed or compacted meanwhile. Immutable.
+/// the partition is trimmed or compacted meanwhile, as long as [PartitionTransactions#compactedEnd]
+/// does not move back. Immutable.
 ///
 /// @param end at most the last stable offset; at this offset the reader asks again
 /// @param aborted in ascending order

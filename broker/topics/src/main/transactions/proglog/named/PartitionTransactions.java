@@ -94,8 +94,19 @@ public final class PartitionTransactions {
     /// What may be read from `offset` on. Fails with [OffsetOutOfRangeException] if a trim has
     /// deleted a record from there on that was not aborted.
     public Committed committedFrom(long offset) {
-        long compacted = compactedEnd.getAsLong();
+        return committedFrom(offset, compactedEnd());
+    }
+
+    /// The same for a reader that has just asked for the [#compactedEnd].
+    Committed committedFrom(long offset, long compacted) {
         return offset < compacted ? new Committed(compacted, List.of()) : uncompactedFrom(offset);
+    }
+
+    /// What [#committedFrom] says below this offset holds only for the compacted part. Retention on
+    /// a full disk may delete that part, and a snapshot may then bring its aborted records back. So
+    /// a reader discards what it has read if this offset has moved back since it asked.
+    long compactedEnd() {
+        return compactedEnd.getAsLong();
     }
 
     private synchronized Committed uncompactedFrom(long offset) {

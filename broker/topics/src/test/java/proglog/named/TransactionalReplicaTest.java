@@ -196,6 +196,46 @@ final class TransactionalReplicaTest {
         assertThat(committedOffsets()).containsExactly(3L);
     }
 
+    @Test
+    void aStalledCursorSkipsAbortedRecordsThatASnapshotHasBroughtBack() throws Exception {
+        writeAroundAnAbort();
+        AtomicLong compactedEnd = new AtomicLong(4);
+        PartitionTransactions transactions = new PartitionTransactions(compactedEnd::get);
+        try (LogCursor cursor =
+                new CommittedCursor(replica.log(), transactions, _ -> () -> {}, 0)) {
+            assertThat(cursor.next().offset()).isZero();
+
+            // Retention deletes the compacted part, and a leader that has none sends its snapshot.
+            compactedEnd.set(0);
+            transactions.restore(replica.state().transactions().snapshot(), 0);
+            transactions.restored(4);
+
+            assertThat(cursor.next().offset()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void anEvictionSparesOpenTransactionsAndOutlastsARestart() throws IOException {
+        ProducerEpoch open = begin("open");
+        append(open, 0, "a");
+        write("b", true);
+        assertThat(replica.partition().producers()).hasSize(2);
+
+        Consensus<?> raft = replica.state().engine();
+        var _ =
+                deadline()
+                        .await(
+                                raft.propose(
+                                        raft.leadership().term(), new Eviction(2, true).encode()));
+        close();
+        open();
+        var _ = deadline().await(replica.log().consensus().barrier());
+
+        assertThat(replica.partition().producers())
+                .map(ActiveProducer::id)
+                .containsExactly(open.getId());
+    }
+
     private void assertRejectsTheRecords() throws Exception {
         Throwable ofCleaner = catchThrowable(replica::clean);
         Throwable ofReader =
