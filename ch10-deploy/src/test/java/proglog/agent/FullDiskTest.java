@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -38,6 +39,8 @@ import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.cluster.v1.ClusterGrpc;
+import proglog.cluster.v1.SavePositionRequest;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.Retention;
@@ -131,10 +134,17 @@ final class FullDiskTest {
         start(NODES);
         var orders = new TopicPartition("orders", 0);
         try (Admin admin = kafka.admin("root");
+                Proglog client = agents.connect("root");
                 var committing = kafka.producer("root", "transactional.id", "commits");
                 var aborting = kafka.producer("root", "transactional.id", "aborts")) {
             admin.createTopics(List.of(TestKafka.topic("orders", 1))).all().get();
             commit(admin, 0);
+            for (Proglog log : List.of(client, client.log("orders").values())) {
+                var _ =
+                        ClusterGrpc.newBlockingStub(log.channel())
+                                .savePosition(
+                                        SavePositionRequest.newBuilder().setName("job").build());
+            }
             for (var producer : List.of(committing, aborting)) {
                 producer.initTransactions();
                 producer.beginTransaction();
@@ -149,6 +159,8 @@ final class FullDiskTest {
             aborting.abortTransaction();
             admin.deleteConsumerGroupOffsets("billing", Set.of(orders)).all().get();
             admin.deleteConsumerGroups(List.of("billing")).all().get();
+            client.logs().deletePosition(Optional.of("orders"), "job");
+            client.logs().deletePosition(Optional.empty(), "job");
             Background.until(() -> stableOffset(admin, orders) == 2);
             admin.deleteRecords(Map.of(orders, RecordsToDelete.beforeOffset(2))).all().get();
 

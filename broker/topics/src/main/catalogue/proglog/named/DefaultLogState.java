@@ -11,6 +11,7 @@ import proglog.OffsetRange;
 import proglog.consensus.Consensus;
 import proglog.consensus.LogExtension;
 import proglog.consensus.StateMachine;
+import proglog.consensus.positions.PositionCommand;
 
 /// What the default log replicates beside its records: the [Catalogue]. Thread-safe.
 record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogExtension {
@@ -34,11 +35,12 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
         disk.started(engine);
     }
 
-    // A change of the catalogue always passes: it may be the one that frees the disk.
+    // A change of the catalogue always passes: it may be the one that frees the disk. So does the
+    // deletion of a position, as in a partition.
     @Override
     public CompletableFuture<OffsetRange> admit(
             long term, Bytes command, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
-        return !command.isEmpty() && owns(command.byteAt(0))
+        return (!command.isEmpty() && owns(command.byteAt(0))) || PositionCommand.deletes(command)
                 ? propose.apply(command)
                 : disk.admit(command.length(), true, () -> propose.apply(command));
     }

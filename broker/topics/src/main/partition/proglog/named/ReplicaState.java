@@ -25,6 +25,7 @@ import proglog.consensus.CommandLog;
 import proglog.consensus.Consensus;
 import proglog.consensus.LogExtension;
 import proglog.consensus.jraft.LogCleaning;
+import proglog.consensus.positions.PositionCommand;
 import proglog.consensus.records.AppliedRecords;
 import proglog.named.v1.LogState;
 import proglog.named.v1.ProducerEpoch;
@@ -118,7 +119,7 @@ final class ReplicaState implements LogExtension {
     @Override
     public CompletableFuture<OffsetRange> admit(
             long term, Bytes command, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
-        if (GroupStore.onlyDeletes(command)) {
+        if (GroupStore.onlyDeletes(command) || PositionCommand.deletes(command)) {
             return propose.apply(command);
         }
         return disk.admitToPartition(

@@ -58,6 +58,11 @@ public record PositionCommand(String name, long offset) {
         return !command.isEmpty() && command.byteAt(0) == KIND;
     }
 
+    /// Whether `command` deletes a position.
+    public static boolean deletes(Bytes command) {
+        return isPositionCommand(command) && decode(command).offset() == DELETED;
+    }
+
     public Bytes encode() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         return Bytes.wrap(
