@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
@@ -157,12 +158,7 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
 
     /// The latest applied position of `name`.
     OptionalLong position(String name) {
-        lock.lock();
-        try {
-            return positions.find(name);
-        } finally {
-            lock.unlock();
-        }
+        return positions(saved -> saved.find(name));
     }
 
     /// The id of the log, or 0. It takes no lock: each request asks, and must not wait for a disk.
@@ -172,9 +168,14 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
 
     /// The latest applied positions of all names.
     Map<String, Long> positions() {
+        return positions(SavedPositions::all);
+    }
+
+    /// What `query` finds in the applied positions.
+    <T> T positions(Function<SavedPositions, T> query) {
         lock.lock();
         try {
-            return positions.all();
+            return query.apply(positions);
         } finally {
             lock.unlock();
         }

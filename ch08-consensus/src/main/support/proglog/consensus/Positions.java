@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +19,9 @@ import proglog.consensus.routing.AppendLimits;
 /// like records, and as safe. Thread-safe.
 ///
 /// The cluster keeps [#MAX_NAMES] at most. A further name displaces the one that was saved longest
-/// ago if the log has gone on for seven days since, and is rejected otherwise. The later of two
-/// saves counts, even if its offset is lower.
+/// ago if the log has gone on for seven days since, and is rejected otherwise. One family of names
+/// gets only a [Share], so that a program which makes up names leaves room. The later of two saves
+/// counts, even if its offset is lower.
 public final class Positions {
 
     /// The greatest number of names.
@@ -29,6 +31,7 @@ public final class Positions {
     public static final int MAX_NAME_BYTES = PositionCommand.MAX_NAME_BYTES;
 
     private static final Duration ABANDONED = Duration.ofDays(7);
+    private static final Share OF_A_FAMILY = new Share(6);
 
     private final Consensus<OffsetRange> consensus;
     private final LogStateMachine machine;
@@ -89,6 +92,23 @@ public final class Positions {
                 .anyMatch(saved -> machine.lastTimeNanos() - saved < ABANDONED.toNanos());
     }
 
+    /// Rejects the new `name` if the positions of its family that may be in use have their share.
+    static void requireShare(LogStateMachine machine, String name) {
+        if (machine.positions(SavedPositions::size) < OF_A_FAMILY.of(MAX_NAMES, 0)) {
+            return;
+        }
+        long abandoned = machine.lastTimeNanos() - ABANDONED.toNanos();
+        List<String> used = machine.positions(saved -> saved.savedAfter(abandoned));
+        long own = used.stream().map(Share::family).filter(Share.family(name)::equals).count();
+        if (own > 0 && own >= OF_A_FAMILY.of(MAX_NAMES, used.size() - own)) {
+            throw new IllegalArgumentException(
+                    ("the log has the positions of %s consumers with names like this one, all saved"
+                                    + " in its last seven days: reuse a name, or delete some with"
+                                    + " proglog positions <name> --delete")
+                            .formatted(own));
+        }
+    }
+
     // One new name at a time, so that each finds the room that it has seen.
     private void add(PositionCommand command, long term, Deadline deadline) {
         try {
@@ -107,6 +127,7 @@ public final class Positions {
                                         + " some with proglog positions <name> --delete")
                                 .formatted(MAX_NAMES));
             }
+            requireShare(machine, command.name());
             deadline.await(consensus.propose(term, command.encode()));
         } finally {
             adding.unlock();

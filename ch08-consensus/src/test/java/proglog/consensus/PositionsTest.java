@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.consensus.Commands.batch;
 import static proglog.consensus.Commands.command;
@@ -136,16 +137,53 @@ final class PositionsTest {
         consensus.lead(1);
         consensus.commitAtOnce();
         for (int i = 0; i < Positions.MAX_NAMES; i++) {
-            positions.save("name " + i, i, soon());
+            positions.save(lettered(i), i, soon());
         }
 
         assertThatThrownBy(() -> positions.save("one more", 0, soon()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("10000 consumers");
-        positions.save("name 0", 5, soon());
-        positions.delete("name 1", soon());
+        positions.save(lettered(0), 5, soon());
+        positions.delete(lettered(1), soon());
         positions.save("one more", 0, soon());
-        assertThat(positions.applied()).hasSize(Positions.MAX_NAMES).containsEntry("name 0", 5L);
+        assertThat(positions.applied()).hasSize(Positions.MAX_NAMES).containsEntry(lettered(0), 5L);
+    }
+
+    // Each such name is a family of its own.
+    private static String lettered(int number) {
+        return "n" + Character.toString(0x4E00 + number);
+    }
+
+    @Test
+    void leaveRoomBesideAProgramThatMakesUpNames() {
+        consensus.lead(1);
+        consensus.commitAtOnce();
+        for (int i = 0; i < 7500; i++) {
+            positions.save("job-" + i, i, soon());
+        }
+
+        assertThatThrownBy(() -> positions.save("job-7500", 0, soon()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("7500 consumers with names like this one");
+        positions.save("job-0", 5, soon());
+        positions.save("billing-1", 6, soon());
+        assertThat(positions.applied()).hasSize(7501).containsEntry("job-0", 5L);
+    }
+
+    @Test
+    void countTowardsTheShareOfTheirFamilyForSevenDays() {
+        LogStateMachine machine = new LogStateMachine(new RaftLogReader());
+        for (int i = 0; i < 7500; i++) {
+            machine.apply(i, new PositionCommand("job-" + i, i).encode());
+        }
+        machine.apply(10_001, command(batch("a"), Duration.ofDays(6).toNanos()));
+        assertThatThrownBy(() -> Positions.requireShare(machine, "job-7500"))
+                .isInstanceOf(IllegalArgumentException.class);
+
+        machine.apply(10_002, command(batch("b"), Duration.ofDays(7).toNanos()));
+
+        assertThatCode(() -> Positions.requireShare(machine, "job-7500"))
+                .doesNotThrowAnyException();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -95,6 +96,18 @@ public final class SavedPositions {
     /// All positions, those that were saved longest ago first.
     public Map<String, Long> all() {
         return Collections.unmodifiableMap(new LinkedHashMap<>(byName));
+    }
+
+    /// The number of names.
+    public int size() {
+        return byName.size();
+    }
+
+    /// The names that were saved after `timeNanos`.
+    public List<String> savedAfter(long timeNanos) {
+        return byName.keySet().stream()
+                .filter(name -> savedAt.getOrDefault(name, 0L) > timeNanos)
+                .toList();
     }
 
     /// Deletes all positions.
