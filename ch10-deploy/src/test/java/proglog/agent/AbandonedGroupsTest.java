@@ -42,8 +42,10 @@ final class AbandonedGroupsTest {
                 while (abandon(raw, "anonymous-" + groups).equals(Set.of(Errors.NONE))) {
                     assertThat(++groups).isLessThan(2000);
                 }
-                assertThat(abandon(raw, "one-more"))
+                assertThat(abandon(raw, "anonymous-" + groups))
                         .containsExactly(Errors.INVALID_COMMIT_OFFSET_SIZE);
+                assertThat(abandon(raw, "anonymous-0")).containsExactly(Errors.NONE);
+                assertThat(abandon(raw, "nightly")).containsExactly(Errors.NONE);
 
                 orders.append(Message.of("second"));
                 assertThat(read(kafka, "billing", 1)).containsExactly("second");

@@ -68,7 +68,8 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                     commit(
                                                     partition.committedOffset(),
                                                     partition.committedLeaderEpoch(),
-                                                    partition.committedMetadata())
+                                                    partition.committedMetadata(),
+                                                    caller)
                                             .setRetentionMillis(
                                                     Math.max(0, asked.retentionTimeMs()))
                                             .build());
@@ -95,7 +96,8 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         }
     }
 
-    static Commit.Builder commit(long offset, int leaderEpoch, @Nullable String sent) {
+    static Commit.Builder commit(
+            long offset, int leaderEpoch, @Nullable String sent, Caller caller) {
         String metadata = Objects.requireNonNullElse(sent, "");
         if (metadata.length() > Limits.COMMIT_METADATA_CHARACTERS) {
             throw Errors.OFFSET_METADATA_TOO_LARGE.exception(
@@ -105,7 +107,8 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         return Commit.newBuilder()
                 .setOffset(offset)
                 .setLeaderEpoch(leaderEpoch)
-                .setMetadata(metadata);
+                .setMetadata(metadata)
+                .setCommitter(caller.subject().name().hashCode());
     }
 
     private static CompletableFuture<?> store(
@@ -171,7 +174,10 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                             error);
             led.room()
                     .requireStored(
-                            led.store().bytes() + growth,
+                            led.store(),
+                            change.getCommitsMap().values().iterator().next().getCommitter(),
+                            change.getName(),
+                            growth,
                             GroupRoom.Claim.of(stored.getCommitsCount() > 0, isOfAMember, isBulky),
                             error);
         }

@@ -227,8 +227,14 @@ final class Coordinator implements AutoCloseable {
                     stored.getCommitsCount() > 0,
                     isOfAMember);
             if (!isOfAMember && !store.groups().containsKey(name)) {
+                // Groups without commits have no committer, and expire within minutes.
                 room.requireStored(
-                        store.bytes(), GroupRoom.Claim.NEW, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+                        store,
+                        0,
+                        name,
+                        0,
+                        GroupRoom.Claim.JOIN,
+                        Errors.COORDINATOR_LOAD_IN_PROGRESS);
             }
         }
 

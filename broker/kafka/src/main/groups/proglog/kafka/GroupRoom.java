@@ -1,55 +1,77 @@
 package proglog.kafka;
 
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.VisibleText;
+import proglog.consensus.Share;
+import proglog.named.GroupStore;
 
 /// Shares the coordinator's memory among the groups. Thread-safe.
 ///
-/// No commit is deleted before it expires, so a full coordinator must reject something. It rejects
-/// first what is least likely to belong to a live application, and keeps the rest of its memory for
-/// the others. Members and commits have separate budgets: an abandoned group takes no room from
+/// No commit is deleted before it expires, because nothing tells an abandoned group from one whose
+/// job runs once a week. Instead each principal has a [Share] of the memory, and each of its
+/// families of names a smaller one. So a program that makes up names is the only one to be
+/// rejected. Members and commits have separate budgets: an abandoned group takes no room from
 /// members, and replacing a commit takes no room at all.
 final class GroupRoom {
 
+    private static final long STORED_BYTES = 4 * Limits.GROUPS_BYTES;
+    private static final Share OF_A_FAMILY = new Share(2);
+
     private final Crowding crowding = new Crowding();
 
-    /// What asks for room. It gets none when all groups have its multiple of [Limits#GROUPS_BYTES].
+    /// What asks for room. A principal first loses what is least likely to belong to a live
+    /// application.
     enum Claim {
-        NEW_WITH_METADATA(1, "commits of new groups with long metadata"),
-        METADATA(2, "commits with longer metadata"),
-        NEW_WITHOUT_MEMBERS(2, "commits of new groups without members"),
-        NEW(3, "new groups"),
-        ESTABLISHED(4, "commits for further partitions");
+        METADATA(4, "commits with longer metadata"),
+        NEW_WITHOUT_MEMBERS(5, "commits of new groups without members"),
+        NEW(6, "commits of new groups"),
+        JOIN(7, "new groups"),
+        ESTABLISHED(7, "commits for further partitions");
 
-        private final int multiple;
+        private final int eighths;
         private final String refused;
 
-        Claim(int multiple, String refused) {
-            this.multiple = multiple;
+        Claim(int eighths, String refused) {
+            this.eighths = eighths;
             this.refused = refused;
         }
 
         /// The claim of a commit.
         static Claim of(boolean hasCommits, boolean isOfAMember, boolean isBulky) {
-            if (hasCommits) {
-                return isBulky ? METADATA : ESTABLISHED;
-            }
             if (isBulky) {
-                return NEW_WITH_METADATA;
+                return METADATA;
+            }
+            if (hasCommits) {
+                return ESTABLISHED;
             }
             return isOfAMember ? NEW : NEW_WITHOUT_MEMBERS;
         }
     }
 
-    /// Fails with `error` unless the stored groups may have `bytes` together.
-    void requireStored(long bytes, Claim claim, Errors error) {
-        if (bytes > claim.multiple * Limits.GROUPS_BYTES) {
-            throw crowding.rejection(
-                    error,
-                    ("the consumer groups take %s bytes, so %s are rejected until some expire:"
-                         + " delete abandoned groups with kafka-consumer-groups --delete")
-                            .formatted(claim.multiple * Limits.GROUPS_BYTES, claim.refused));
+    /// Fails with `error` unless the group `name` of `committer` may take `growth` more bytes.
+    void requireStored(
+            GroupStore store, int committer, String name, long growth, Claim claim, Errors error) {
+        long all = store.bytes();
+        long family = store.bytesOf(committer, name);
+        long own = store.bytesOf(committer);
+        if (claim != Claim.ESTABLISHED
+                && family + growth > OF_A_FAMILY.of(STORED_BYTES, all - family)) {
+            throw rejection(error, "with names like", name, family, claim);
         }
+        if (own + growth > new Share(claim.eighths).of(STORED_BYTES, all - own)) {
+            throw rejection(error, "of the principal of", name, own, claim);
+        }
+    }
+
+    private ApiException rejection(
+            Errors error, String which, String name, long bytes, Claim claim) {
+        return crowding.rejection(
+                error,
+                ("the consumer groups %s '%s' take their share of %s bytes, so %s among them are"
+                                + " rejected until some expire: reuse a group.id, or delete"
+                                + " abandoned groups with kafka-consumer-groups --delete")
+                        .formatted(which, VisibleText.line(name), bytes, claim.refused));
     }
 
     /// Fails unless the members of all groups may have `bytes` together. The client retries.

@@ -65,7 +65,7 @@ final class Limits {
     /// In which the replicas on a node remember idempotent producers.
     static final long PRODUCERS_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
-    /// Of all consumer groups together, for a newcomer: [GroupRoom] gives others more.
+    /// Of the members of all consumer groups, for a newcomer: [GroupRoom] gives others more.
     static final long GROUPS_BYTES = 16 << 20;
 
     static final long GROUP_BYTES = 2 << 20;

@@ -50,7 +50,8 @@ record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi 
                                     CommitsApi.commit(
                                                     partition.committedOffset(),
                                                     partition.committedLeaderEpoch(),
-                                                    partition.committedMetadata())
+                                                    partition.committedMetadata(),
+                                                    caller)
                                             .build());
                             valid.add(result);
                         });

@@ -85,6 +85,16 @@ public final class GroupStore {
         return state.bytes + state.rosters.bytes();
     }
 
+    /// The part of [#bytes] that the groups of a committer take, without members of KIP-848.
+    public long bytesOf(int committer) {
+        return state.owners.bytesOf(committer);
+    }
+
+    /// The part of that for the groups whose names are of the same family as `name`.
+    public long bytesOf(int committer, String name) {
+        return state.owners.bytesOf(committer, name);
+    }
+
     /// Replicates `change` as [Consensus#propose] does.
     public CompletableFuture<?> change(long term, Group change) {
         return raft.propose(term, CommandKind.command(CommandKind.GROUPS, change.toByteArray()));
@@ -250,6 +260,7 @@ public final class GroupStore {
         private final Map<String, byte[]> groups = new ConcurrentHashMap<>();
         private final Map<Long, Set<String>> committers = new ConcurrentHashMap<>(); // by partition
         private final Rosters rosters = new Rosters();
+        private final GroupOwners owners = new GroupOwners();
         private volatile long bytes; // written by the thread that applies
 
         private static Group decode(byte[] group) {
@@ -323,6 +334,8 @@ public final class GroupStore {
                         partitionId,
                         (_, names) -> names.remove(name) && names.isEmpty() ? null : names);
             }
+            before.ifPresent(group -> owners.count(group, -bytes(before)));
+            after.ifPresent(group -> owners.count(group, bytes(after)));
             long total = bytes + bytes(after) - bytes(before);
             bytes = total;
         }
@@ -356,6 +369,7 @@ public final class GroupStore {
         void restore(byte[] all) throws IOException {
             groups.clear();
             committers.clear();
+            owners.clear();
             bytes = 0;
             InputStream in = new ByteArrayInputStream(all);
             while (in.available() > 0) {
