@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.ConcurrentTransactionsException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -34,24 +33,16 @@ final class Enlistment {
     private final ProduceRequestData request;
     private final short version;
     private final Connection connection;
-    private final LongSupplier transactionBytes;
     private Optional<Call> call = Optional.empty();
 
     private record Call(ProducerEpoch producer, CompletableFuture<?> done) {}
 
-    /// @param transactionBytes the memory in which the node remembers transactions
-    Enlistment(
-            Topics topics,
-            ProduceRequestData request,
-            short version,
-            Connection connection,
-            LongSupplier transactionBytes) {
+    Enlistment(Topics topics, ProduceRequestData request, short version, Connection connection) {
         this.topics = topics;
         this.transactions = topics.transactions();
         this.request = request;
         this.version = version;
         this.connection = connection;
-        this.transactionBytes = transactionBytes;
     }
 
     /// Returns once the transactional `batch` may be appended to `partition`.
@@ -81,11 +72,6 @@ final class Enlistment {
     }
 
     private CompletableFuture<?> begin(ProducerEpoch producer) {
-        if (transactionBytes.getAsLong() > Limits.PRODUCERS_BYTES) {
-            throw Errors.POLICY_VIOLATION.exception(
-                    "the partitions remember %s bytes of transactions, an eighth of the heap: raise -Xmx, or trim or compact the topics with many aborts"
-                            .formatted(Limits.PRODUCERS_BYTES));
-        }
         List<LogState> partitions = new ArrayList<>();
         for (ProduceRequestData.TopicProduceData topic : request.topicData()) {
             if (connection.caller().mayOnTopic(topic.name(), Action.PRODUCE)) {

@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import com.google.common.base.Suppliers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -25,6 +23,7 @@ import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.named.KafkaBatch;
 import proglog.named.Partition;
+import proglog.named.ReplicaRoom;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
 import proglog.security.Action;
@@ -44,21 +43,20 @@ final class ProduceApi {
     private final MemoryPool requests;
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
     private final MemoryPool responses;
-    private final Supplier<Long> transactionBytes;
-    private final Supplier<Long> producerBytes;
+    private final ReplicaRoom room;
     private final Crowding crowding = new Crowding();
     private final Map<Partition, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
 
     ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses) {
+        this(topics, requests, responses, Limits.PRODUCERS_BYTES);
+    }
+
+    ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses, long producersBytes) {
         this.topics = topics;
         this.requests = requests;
         this.responses = responses;
-        this.producerBytes =
-                Suppliers.memoizeWithExpiration(topics::producerBytes, Duration.ofSeconds(1));
-        this.transactionBytes =
-                Suppliers.memoizeWithExpiration(
-                        topics.transactions()::bytes, Duration.ofSeconds(1));
+        this.room = topics.room(producersBytes);
     }
 
     /// Serves a producer without a transactional id.
@@ -68,14 +66,6 @@ final class ProduceApi {
         }
 
         caller.requireToProduceSomewhere();
-        if (request.producerId() < 0 && producerBytes.get() > Limits.PRODUCERS_BYTES) {
-            throw crowding.rejection(
-                    Errors.COORDINATOR_LOAD_IN_PROGRESS,
-                    ("idempotent producers of the last day take %s bytes, an eighth of the heap,"
-                         + " and a new one must wait until some expire: raise -Xmx, reuse"
-                         + " producers, or set enable.idempotence=false in short-lived ones")
-                            .formatted(Limits.PRODUCERS_BYTES));
-        }
         return new InitProducerIdResponseData().setProducerId(topics.newProducerId());
     }
 
@@ -84,8 +74,7 @@ final class ProduceApi {
     void begin(Request request, ProduceRequestData asked, Connection connection) {
         ProduceResponseData response = new ProduceResponseData();
         FaultyRecords faulty = new FaultyRecords();
-        Enlistment enlistment =
-                new Enlistment(topics, asked, request.version(), connection, transactionBytes::get);
+        Enlistment enlistment = new Enlistment(topics, asked, request.version(), connection);
         for (TopicProduceData topic : asked.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
@@ -152,6 +141,7 @@ final class ProduceApi {
     /// Appends one batch to its partition. Only the connection's thread uses it.
     private final class Append {
 
+        private final LogState state;
         private final Partition partition;
         private final boolean usesAppendTime;
         private final Backlog backlog;
@@ -171,6 +161,7 @@ final class ProduceApi {
             this.strict =
                     Optional.of(new MinInSync(topics, state, partition))
                             .filter(min -> asked.acks() == -1 && min.exceedsMajority());
+            this.state = state;
             this.partition = partition;
             this.usesAppendTime = partition.usesAppendTime();
             this.backlog = backlogs.computeIfAbsent(partition, _ -> new Backlog());
@@ -189,6 +180,7 @@ final class ProduceApi {
                             partition.maxMessageBytes(),
                             this::take);
             DefaultRecordBatch sent = produced.batch();
+            requireRoom(sent);
             boolean isTransactional = sent.isTransactional();
             if (isTransactional) {
                 enlist.accept(sent);
@@ -218,6 +210,23 @@ final class ProduceApi {
             backlog.began(valid.size());
             strict.ifPresent(_ ->
                     connection.after(stored, () -> result.attempt(() -> deadline.await(stored))));
+        }
+
+        private void requireRoom(RecordBatch sent) {
+            if (sent.isTransactional()) {
+                reject(Errors.POLICY_VIOLATION, room.obstacleToTransactions(state, partition));
+            }
+            if (sent.hasProducerId()) {
+                reject(
+                        Errors.NOT_ENOUGH_REPLICAS,
+                        room.obstacleToProducer(state, partition, sent.producerId()));
+            }
+        }
+
+        private void reject(Errors error, Optional<String> obstacle) {
+            if (obstacle.isPresent()) {
+                throw crowding.rejection(error, obstacle.get());
+            }
         }
 
         // Memory is charged to the partition, so a stalled partition leaves room for the others.

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -127,6 +128,27 @@ final class ProduceApiTest {
         assertThat(results(client).getFirst().baseOffset()).isEqualTo(start);
         assertThat(results(client).getFirst().baseOffset()).isEqualTo(start + 2);
         assertThat(appended()).isEqualTo(3);
+    }
+
+    @Test
+    void producersThatFillTheMemoryWaitOnlyInTheirTopic() {
+        Partition busy = broker.create("busy", Map.of());
+        IntFunction<ProduceRequestData> first =
+                i ->
+                        request(
+                                MemoryRecords.withIdempotentRecords(
+                                        Compression.NONE, 5000 + i, (short) 0, 0, KEYLESS),
+                                "busy");
+        IntStream.range(0, 600).forEach(i -> client.send(first.apply(i), VERSION));
+        IntStream.range(0, 600).forEach(_ -> results(client));
+        api =
+                new ProduceApi(
+                        broker.topics(), new MemoryPool(1 << 20), new MemoryPool(1 << 20), 40_000);
+
+        assertThat(error(produce(first.apply(600)))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(produce(first.apply(0)).baseOffset()).as("a retry").isZero();
+        assertThat(busy.offsets().next()).isEqualTo(600);
+        assertThat(error(produce(order(newProducer(Action.PRODUCE), 0, 0)))).isEqualTo(Errors.NONE);
     }
 
     @Test

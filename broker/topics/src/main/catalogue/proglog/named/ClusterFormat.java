@@ -30,6 +30,9 @@ final class ClusterFormat {
     /// The registry holds any of Kafka's ACL bindings: also those that deny, or name a host.
     static final int DENIALS = 7;
 
+    /// A partition evicts idempotent producers by a command.
+    static final int EVICTIONS = DENIALS;
+
     /// The newest format that this node reads.
     static final int OWN = DENIALS;
 

@@ -19,6 +19,7 @@ import proglog.Bytes;
 /// | 10 | `kafka:groups` | a change of a transactional id | all transactional ids |
 /// | 11 | `kafka:groups` | a change of members in the protocol of KIP-848 | the [Rosters] |
 /// | 12 | the default log | as 8, and begins [ClusterFormat#DENIALS] | marks that format |
+/// | 13 | a partition | an [Eviction] of idempotent producers | |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;
@@ -30,6 +31,7 @@ final class CommandKind {
     static final byte TRANSACTIONS = 10;
     static final byte ROSTERS = 11;
     static final byte DENIALS = 12;
+    static final byte EVICTION = 13;
 
     private CommandKind() {}
 

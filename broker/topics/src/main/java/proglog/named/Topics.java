@@ -356,6 +356,11 @@ public final class Topics {
                 .sum();
     }
 
+    /// Shares `maxBytes` of that memory among the topics, and as much again for transactions.
+    public ReplicaRoom room(long maxBytes) {
+        return new ReplicaRoom(routes, maxBytes);
+    }
+
     /// All partitions, as far as this node knows.
     public CatalogueState catalogue() {
         return node.catalogue().state();

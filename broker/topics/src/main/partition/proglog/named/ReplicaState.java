@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.consensus.BatchView;
@@ -82,6 +83,7 @@ final class ReplicaState implements LogExtension {
                 || kind == CommandKind.ROSTERS
                 || kind == CommandKind.TRIM
                 || kind == CommandKind.MARKER
+                || kind == CommandKind.EVICTION
                 || kind == CommandKind.TRANSACTIONS;
     }
 
@@ -185,9 +187,23 @@ final class ReplicaState implements LogExtension {
                 transactions.apply(content);
                 wake();
             }
+            case CommandKind.EVICTION ->
+                    sequences.evict(Eviction.decode(content), inTransactions());
             case CommandKind.ROSTERS -> groups.applyRoster(content);
             default -> groups.apply(content);
         }
+    }
+
+    /// What a leader that lacks room for idempotent producers may evict at `millis`.
+    Optional<Eviction> eviction(long millis) {
+        return sequences.eviction(millis, inTransactions());
+    }
+
+    // No retry may duplicate a record of an open transaction, however long that lasts.
+    private Set<Long> inTransactions() {
+        return transactions.open().stream()
+                .map(open -> open.getBegin().getProducer().getId())
+                .collect(Collectors.toSet());
     }
 
     // The engine applies entries while it is still starting, so two threads may call this method.

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// The last five batches of each Kafka producer, for a day after their append. Not thread-safe.
@@ -106,6 +107,20 @@ final class BatchTable {
                         add(row);
                     } else {
                         expired.accept(row);
+                    }
+                });
+    }
+
+    /// Removes the batches that are `unwanted`, and passes them to `removed`.
+    void removeIf(Predicate<Row> unwanted, Consumer<Row> removed) {
+        int kept = (int) taken().filter(at -> !unwanted.test(row(slots, at))).count();
+        rebuild(
+                kept,
+                row -> {
+                    if (unwanted.test(row)) {
+                        removed.accept(row);
+                    } else {
+                        add(row);
                     }
                 });
     }

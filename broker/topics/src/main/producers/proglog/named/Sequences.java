@@ -8,10 +8,14 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,9 +37,9 @@ import proglog.named.v1.Recovery;
 /// unknown producer may begin anywhere, but [FirstBatches] keeps it from overtaking itself.
 ///
 /// Every replica remembers the batches that it has applied in a [BatchTable], where they expire by
-/// the times of later appends. The leader adds the batches that it has proposed in its term: a
-/// batch of an earlier term is applied by then, or lost permanently. Only the leader decides, so
-/// replicas of versions that remember less still store the same records.
+/// the times of later appends, or go by an [Eviction]. The leader adds the batches that it has
+/// proposed in its term: a batch of an earlier term is applied by then, or lost permanently. Only
+/// the leader decides, so replicas of versions that remember less still store the same records.
 final class Sequences {
 
     /// A producer id is a time in milliseconds, shifted by this many bits, plus a unique suffix.
@@ -43,6 +47,9 @@ final class Sequences {
 
     /// Once this many batches are remembered, a new producer must wait.
     static final int MAX_BATCHES = 500_000;
+
+    /// The most memory that a remembered batch takes.
+    static final long BYTES_OF_A_BATCH = 64;
 
     private static final Logger logger = LoggerFactory.getLogger(Sequences.class);
 
@@ -54,6 +61,8 @@ final class Sequences {
     private BatchTable applied = new BatchTable();
     private final Map<Long, List<Sent>> proposed = new HashMap<>(); // and not applied yet
     private final FirstBatches<Long> refused = new FirstBatches<>(); // and not sent again yet
+    // The end of the batches of each recent minute, as far as this process has seen them.
+    private final NavigableMap<Long, Long> endsByMinute = new TreeMap<>();
     private long term; // of those
     private long horizon; // a producer up to this id may have appended without being remembered
     private int warnedHour;
@@ -191,8 +200,8 @@ final class Sequences {
             return;
         }
         String reason =
-                ("'%s' remembers %s batches of idempotent producers, each for a day, and a further"
-                                + " producer must wait until some expire: reuse producers, or set"
+                ("'%s' remembers %s batches of idempotent producers, and a further one waits until"
+                                + " others have been idle for 10 min: reuse producers, or set"
                                 + " enable.idempotence=false in short-lived ones")
                         .formatted(partition.getName(), MAX_BATCHES);
         if (hour != warnedHour) {
@@ -228,16 +237,44 @@ final class Sequences {
                         BatchTable.hour(millis));
         withdraw(stamp.producer(), stored(row)::repeats);
         applied.add(row);
+        if (endsByMinute.put(TimeUnit.MILLISECONDS.toMinutes(millis), offsets.next()) == null
+                && endsByMinute.size() > Eviction.LEAST_AGE.toMinutes() + 2) {
+            endsByMinute.pollFirstEntry();
+        }
+    }
+
+    /// What a leader that lacks room may evict at `millis`. The `spared` producers stay.
+    synchronized Optional<Eviction> eviction(long millis, Set<Long> spared) {
+        long before = millis - Eviction.LEAST_AGE.toMillis();
+        var known = endsByMinute.lowerEntry(TimeUnit.MILLISECONDS.toMinutes(before));
+        long end = known == null ? 0 : known.getValue();
+        int hour = BatchTable.hour(before);
+        return Eviction.of(
+                applied,
+                row ->
+                        (row.offset() < end
+                                        || (row.hour() < hour && row.hour() != BatchTable.UNDATED))
+                                && !spared.contains(row.producer()));
+    }
+
+    /// Applies `eviction` to all but the `spared` producers.
+    synchronized void evict(Eviction eviction, Set<Long> spared) {
+        applied.removeIf(
+                row -> eviction.takes(row) && !spared.contains(row.producer()), this::forgot);
+    }
+
+    private void forgot(Row batch) {
+        horizon = Math.max(horizon, batch.producer());
     }
 
     /// Records that the partition has applied an append with the time `millis`.
     synchronized void expire(long millis) {
-        applied.expire(BatchTable.hour(millis), row -> horizon = Math.max(horizon, row.producer()));
+        applied.expire(BatchTable.hour(millis), this::forgot);
     }
 
     /// The memory that the producer state takes at `millis`; 0 if the next append frees memory.
     synchronized long bytes(long millis) {
-        return applied.isDue(BatchTable.hour(millis)) ? 0 : applied.bytes();
+        return applied.isDue(BatchTable.hour(millis)) ? 0 : applied.size() * BYTES_OF_A_BATCH;
     }
 
     private static Sent stored(Row row) {

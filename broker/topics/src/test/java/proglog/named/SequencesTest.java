@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
@@ -197,6 +200,63 @@ final class SequencesTest {
         assertThat(propose(YOUNG + 1, 0, 10)).isNotDone();
         millis += 2 * DAY;
         assertThat(propose(YOUNG, 0, 0)).isNotDone();
+    }
+
+    private boolean evict(Set<Long> spared) {
+        Optional<Eviction> due = sequences.eviction(millis, spared);
+        due.ifPresent(
+                one -> sequences.evict(Eviction.decode(CommandKind.content(one.encode())), spared));
+        return due.isPresent();
+    }
+
+    private long startedNow(int suffix) {
+        return (millis << Sequences.TIME_SHIFT) + suffix;
+    }
+
+    @Test
+    void evictsTheOldestShortLivedProducersAfterTenMinutesAndLetsThemGoOn() {
+        millis += DAY / 12;
+        applied(YOUNG, 0, 0, 0); // has lived for two hours
+        long first = startedNow(0);
+        for (int i = 0; i < 11; i++) {
+            applied(first + i, 0, 0, 10 + 10L * i);
+        }
+        millis += Duration.ofMinutes(10).toMillis();
+        assertThat(evict(Set.of())).isFalse();
+
+        millis += Duration.ofMinutes(1).toMillis();
+        assertThat(evict(Set.of(first))).isTrue();
+
+        assertThat(LongStream.range(first, first + 11).filter(id -> !sequences.remembers(id)))
+                .containsExactly(first + 1, first + 2, first + 3);
+        assertThat(propose(YOUNG, 0, 0)).isCompletedWithValue(new OffsetRange(0, 10));
+        term++;
+        assertThat(propose(first + 1, 0, 10)).isNotDone();
+    }
+
+    @Test
+    void aFloodOfRecentProducersEvictsNoLongLivedOne() {
+        millis += DAY / 12;
+        applied(YOUNG, 0, 0, 0);
+        millis += DAY / 12;
+        for (int i = 0; i < 11; i++) {
+            applied(startedNow(i), 0, 0, 10 + 10L * i);
+        }
+
+        assertThat(evict(Set.of())).isFalse();
+    }
+
+    @Test
+    void evictsLongLivedProducersIfThoseFillThePartitionAlsoAfterARestart() throws IOException {
+        millis += DAY / 12;
+        othersWrite(8);
+        reload(PARTITION);
+        millis += DAY / 12;
+
+        assertThat(evict(Set.of())).isTrue();
+
+        assertThat(LongStream.rangeClosed(1, 8).filter(i -> !sequences.remembers(YOUNG + i)))
+                .containsExactly(1L, 2L);
     }
 
     @Test

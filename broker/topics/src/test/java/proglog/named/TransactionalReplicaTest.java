@@ -34,6 +34,7 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
+import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.NodeFiles;
