@@ -41,7 +41,6 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
     private static final String NOT_CREATED = "the topic '%s' is not created on first use: %s";
     private static final short NAME_MAY_LACK_FROM = 12;
-    private static final short LISTENER_NOT_FOUND_FROM = 6;
 
     // Every node takes changes of topics, so each names itself as the controller.
     MetadataResponseData describe(MetadataRequest request, Caller caller, Arrival arrival) {
@@ -100,11 +99,6 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
             }
             if (described.name() == null && request.version() < NAME_MAY_LACK_FROM) {
                 described.setName("");
-            }
-            if (request.version() < LISTENER_NOT_FOUND_FROM) {
-                described.partitions().stream()
-                        .filter(one -> one.errorCode() == Errors.LISTENER_NOT_FOUND.code())
-                        .forEach(one -> one.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code()));
             }
             // A list of all topics leaves out one that has been deleted meanwhile.
             if (!request.isAllTopics() || described.errorCode() == Errors.NONE.code()) {

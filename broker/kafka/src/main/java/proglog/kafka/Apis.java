@@ -144,7 +144,8 @@ final class Apis {
 
             @Override
             public void responding(Request request, ApiMessage response) {
-                metrics.responded(request.api(), response);
+                metrics.responded(
+                        request.api(), response, ErrorCodes.restrict(response, request.version()));
             }
         };
     }
@@ -287,11 +288,10 @@ final class Apis {
             case InitProducerIdRequestData asked ->
                     asked.transactionalId() == null
                             ? produce.newProducer(asked, caller)
-                            : transactions.init(asked, request.version(), caller);
+                            : transactions.init(asked, caller);
             case AddPartitionsToTxnRequestData asked ->
-                    transactions.addPartitions(asked, request.version(), connection);
-            case AddOffsetsToTxnRequestData asked ->
-                    transactions.addGroup(asked, request.version(), connection);
+                    transactions.addPartitions(asked, connection);
+            case AddOffsetsToTxnRequestData asked -> transactions.addGroup(asked, connection);
             case TxnOffsetCommitRequestData asked ->
                     transactionOffsets.commit(asked, request.version(), connection);
             case EndTxnRequestData asked -> transactions.end(asked, request.version(), connection);

@@ -8,6 +8,6 @@ interface RequestHandler {
     /// Responds to `request` on `connection`. An exception closes the connection.
     void handle(Request request, Connection connection);
 
-    /// Is told of each response just before the connection sends it.
+    /// Sees each response just before the connection sends it, and may change it or throw.
     default void responding(Request request, ApiMessage response) {}
 }

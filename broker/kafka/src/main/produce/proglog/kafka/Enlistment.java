@@ -24,7 +24,6 @@ import proglog.security.Action;
 /// thread uses it.
 final class Enlistment {
 
-    private static final short ABORTABLE_FROM = 11;
     private static final short ADDS_FROM = 12; // KIP-890
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -102,18 +101,14 @@ final class Enlistment {
             connection.await(done::isDone, Deadline.after(PATIENCE));
         }
         try {
-            TransactionErrors.translating(
-                    false,
-                    () -> {
-                        var _ = Deadline.after(Duration.ZERO).await(done);
-                    });
+            TransactionErrors.translating(() -> {
+                var _ = Deadline.after(Duration.ZERO).await(done);
+            });
         } catch (CommitLogException | ConcurrentTransactionsException failure) {
             throw Errors.NOT_ENOUGH_REPLICAS.exception(
                     "the transaction cannot begin yet: " + failure.getMessage());
         } catch (InvalidTxnStateException rejection) {
-            throw version >= ABORTABLE_FROM
-                    ? Errors.TRANSACTION_ABORTABLE.exception(rejection.getMessage())
-                    : rejection;
+            throw Errors.TRANSACTION_ABORTABLE.exception(rejection.getMessage());
         }
     }
 

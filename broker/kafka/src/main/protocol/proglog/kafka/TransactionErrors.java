@@ -15,23 +15,16 @@ final class TransactionErrors {
     }
 
     /// Runs `work` on the coordinator, and returns its error.
-    ///
-    /// @param knowsFenced whether the request's version has `PRODUCER_FENCED`
-    static ApiError of(boolean knowsFenced, Runnable work) {
-        return KafkaErrors.ofGroup(() -> translating(knowsFenced, work));
+    static ApiError of(Runnable work) {
+        return KafkaErrors.ofGroup(() -> translating(work));
     }
 
     /// Runs `work`, and throws a rejection of the coordinator as an `ApiException`.
-    static void translating(boolean knowsFenced, Runnable work) {
+    static void translating(Runnable work) {
         try {
             work.run();
         } catch (IllegalArgumentException rejection) {
-            Errors error =
-                    Errors.valueOf(
-                            RejectedException.reasonOf(rejection).orElseThrow(() -> rejection));
-            throw (error == Errors.PRODUCER_FENCED && !knowsFenced
-                            ? Errors.INVALID_PRODUCER_EPOCH
-                            : error)
+            throw Errors.valueOf(RejectedException.reasonOf(rejection).orElseThrow(() -> rejection))
                     .exception(rejection.getMessage());
         }
     }

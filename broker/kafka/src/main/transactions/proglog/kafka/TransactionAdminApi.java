@@ -55,41 +55,28 @@ record TransactionAdminApi(Topics topics) {
     ListTransactionsResponseData list(ListTransactionsRequestData asked, Caller caller) {
         var response = new ListTransactionsResponseData();
         ApiError error =
-                TransactionErrors.of(
-                        true,
-                        () -> {
-                            Predicate<TransactionState> isWanted = filter(asked);
-                            response.setUnknownStateFilters(
-                                            asked.stateFilters().stream()
-                                                    .filter(state -> !STATES.contains(state))
-                                                    .distinct()
-                                                    .toList())
-                                    .setTransactionStates(
-                                            topics
-                                                    .transactions()
-                                                    .list(TransactionsApi.deadline())
-                                                    .stream()
-                                                    .filter(
-                                                            isWanted.and(state ->
-                                                                    caller.seesTransaction(
-                                                                            state.getId())))
-                                                    .map(state ->
-                                                            new ListTransactionsResponseData
-                                                                            .TransactionState()
-                                                                    .setTransactionalId(
-                                                                            state.getId())
-                                                                    .setProducerId(
-                                                                            state.getProducer()
-                                                                                    .getId())
-                                                                    .setTransactionState(
-                                                                            name(state)))
-                                                    .toList());
-                        });
-        // The admin client asks every broker, and retries only this error.
-        boolean isRetried =
-                error.is(Errors.NOT_COORDINATOR) || error.is(Errors.COORDINATOR_NOT_AVAILABLE);
-        return response.setErrorCode(
-                (isRetried ? Errors.COORDINATOR_LOAD_IN_PROGRESS : error.error()).code());
+                TransactionErrors.of(() -> {
+                    Predicate<TransactionState> isWanted = filter(asked);
+                    response.setUnknownStateFilters(
+                                    asked.stateFilters().stream()
+                                            .filter(state -> !STATES.contains(state))
+                                            .distinct()
+                                            .toList())
+                            .setTransactionStates(
+                                    topics.transactions().list(TransactionsApi.deadline()).stream()
+                                            .filter(
+                                                    isWanted.and(state ->
+                                                            caller.seesTransaction(state.getId())))
+                                            .map(state ->
+                                                    new ListTransactionsResponseData
+                                                                    .TransactionState()
+                                                            .setTransactionalId(state.getId())
+                                                            .setProducerId(
+                                                                    state.getProducer().getId())
+                                                            .setTransactionState(name(state)))
+                                            .toList());
+                });
+        return response.setErrorCode(error.error().code());
     }
 
     private static Predicate<TransactionState> filter(ListTransactionsRequestData asked) {
@@ -119,23 +106,18 @@ record TransactionAdminApi(Topics topics) {
             var result =
                     new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
             ApiError error =
-                    TransactionErrors.of(
-                            true,
-                            () -> {
-                                caller.requireToSeeTransaction(id);
-                                if (id.isEmpty()) {
-                                    throw Errors.INVALID_REQUEST.exception(
-                                            "the transactional id is empty");
-                                }
-                                describe(
-                                        topics.transactions()
-                                                .describe(id, TransactionsApi.deadline())
-                                                .orElseThrow(
-                                                        Errors.TRANSACTIONAL_ID_NOT_FOUND
-                                                                ::exception),
-                                        result,
-                                        caller);
-                            });
+                    TransactionErrors.of(() -> {
+                        caller.requireToSeeTransaction(id);
+                        if (id.isEmpty()) {
+                            throw Errors.INVALID_REQUEST.exception("the transactional id is empty");
+                        }
+                        describe(
+                                topics.transactions()
+                                        .describe(id, TransactionsApi.deadline())
+                                        .orElseThrow(Errors.TRANSACTIONAL_ID_NOT_FOUND::exception),
+                                result,
+                                caller);
+                    });
             response.transactionStates().add(result.setErrorCode(error.error().code()));
         }
         return response;
@@ -205,14 +187,12 @@ record TransactionAdminApi(Topics topics) {
         }
         LogState partition =
                 topics.partition(topic, index).orElseThrow(() -> KafkaErrors.unknown(topics));
-        TransactionErrors.translating(
-                false,
-                () ->
-                        topics.transactions()
-                                .abort(
-                                        partition,
-                                        TransactionErrors.producer(
-                                                marker.producerId(), marker.producerEpoch()),
-                                        TransactionsApi.deadline()));
+        TransactionErrors.translating(() ->
+                topics.transactions()
+                        .abort(
+                                partition,
+                                TransactionErrors.producer(
+                                        marker.producerId(), marker.producerEpoch()),
+                                TransactionsApi.deadline()));
     }
 }

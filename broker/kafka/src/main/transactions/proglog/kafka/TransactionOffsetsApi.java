@@ -20,7 +20,6 @@ import proglog.named.v1.Group;
 /// the transaction's end.
 record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi commits) {
 
-    private static final short ABORTABLE_FROM = 4;
     private static final short ADDS_FROM = 5; // KIP-890
 
     TxnOffsetCommitResponseData commit(
@@ -59,9 +58,8 @@ record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi 
             }
         }
         if (!valid.isEmpty()) {
-            ApiError error =
-                    TransactionErrors.of(false, () -> store(asked, version, change, connection));
-            boolean isAbortable = error.is(Errors.INVALID_TXN_STATE) && version >= ABORTABLE_FROM;
+            ApiError error = TransactionErrors.of(() -> store(asked, version, change, connection));
+            boolean isAbortable = error.is(Errors.INVALID_TXN_STATE);
             Errors sent = isAbortable ? Errors.TRANSACTION_ABORTABLE : error.error();
             valid.forEach(result -> result.setErrorCode(sent.code()));
         }

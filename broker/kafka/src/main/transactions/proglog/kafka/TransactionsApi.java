@@ -27,8 +27,6 @@ import proglog.security.Action;
 /// Serves the requests by which a producer begins and ends its transactions. Thread-safe.
 record TransactionsApi(Topics topics) {
 
-    private static final short FENCED_FROM = 2;
-    private static final short INIT_FENCED_FROM = 4;
     private static final short BUMPS_FROM = 5; // KIP-890
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
@@ -46,40 +44,37 @@ record TransactionsApi(Topics topics) {
         }
     }
 
-    InitProducerIdResponseData init(InitProducerIdRequestData asked, short version, Caller caller) {
+    InitProducerIdResponseData init(InitProducerIdRequestData asked, Caller caller) {
         var response =
                 new InitProducerIdResponseData().setProducerId(-1).setProducerEpoch((short) -1);
         ApiError error =
-                TransactionErrors.of(
-                        version >= INIT_FENCED_FROM,
-                        () -> {
-                            require(asked.transactionalId(), caller);
-                            if ((asked.producerId() == -1) != (asked.producerEpoch() == -1)) {
-                                throw Errors.INVALID_REQUEST.exception(
-                                        "only one of producer id and epoch is set");
-                            }
-                            Optional<ProducerEpoch> present =
-                                    Optional.of(
-                                                    TransactionErrors.producer(
-                                                            asked.producerId(),
-                                                            asked.producerEpoch()))
-                                            .filter(one -> one.getId() != -1);
-                            ProducerEpoch producer =
-                                    topics.transactions()
-                                            .init(
-                                                    asked.transactionalId(),
-                                                    asked.transactionTimeoutMs(),
-                                                    present,
-                                                    deadline());
-                            response.setProducerId(producer.getId())
-                                    .setProducerEpoch((short) producer.getEpoch());
-                        });
+                TransactionErrors.of(() -> {
+                    require(asked.transactionalId(), caller);
+                    if ((asked.producerId() == -1) != (asked.producerEpoch() == -1)) {
+                        throw Errors.INVALID_REQUEST.exception(
+                                "only one of producer id and epoch is set");
+                    }
+                    Optional<ProducerEpoch> present =
+                            Optional.of(
+                                            TransactionErrors.producer(
+                                                    asked.producerId(), asked.producerEpoch()))
+                                    .filter(one -> one.getId() != -1);
+                    ProducerEpoch producer =
+                            topics.transactions()
+                                    .init(
+                                            asked.transactionalId(),
+                                            asked.transactionTimeoutMs(),
+                                            present,
+                                            deadline());
+                    response.setProducerId(producer.getId())
+                            .setProducerEpoch((short) producer.getEpoch());
+                });
         return response.setErrorCode(error.error().code());
     }
 
     /// Adds all partitions or none.
     AddPartitionsToTxnResponseData addPartitions(
-            AddPartitionsToTxnRequestData asked, short version, Connection connection) {
+            AddPartitionsToTxnRequestData asked, Connection connection) {
         Caller caller = connection.caller();
         String id = asked.v3AndBelowTransactionalId();
         require(id, caller);
@@ -118,45 +113,33 @@ record TransactionsApi(Topics topics) {
         Errors error =
                 !areAllValid
                         ? Errors.OPERATION_NOT_ATTEMPTED
-                        : TransactionErrors.of(
-                                        version >= FENCED_FROM,
-                                        () ->
-                                                LateEnds.carried(
-                                                        connection,
-                                                        topics.transactions()
-                                                                .add(
-                                                                        id,
-                                                                        producer,
-                                                                        partitions,
-                                                                        deadline())))
+                        : TransactionErrors.of(() ->
+                                        LateEnds.carried(
+                                                connection,
+                                                topics.transactions()
+                                                        .add(id, producer, partitions, deadline())))
                                 .error();
         valid.forEach(result -> result.setPartitionErrorCode(error.code()));
         return response;
     }
 
-    AddOffsetsToTxnResponseData addGroup(
-            AddOffsetsToTxnRequestData asked, short version, Connection connection) {
+    AddOffsetsToTxnResponseData addGroup(AddOffsetsToTxnRequestData asked, Connection connection) {
         ApiError error =
-                TransactionErrors.of(
-                        version >= FENCED_FROM,
-                        () -> {
-                            require(asked.transactionalId(), connection.caller());
-                            GroupsApi.requireForCommits(asked.groupId(), connection.caller());
-                            LateEnds.carried(
-                                    connection,
-                                    topics.transactions()
-                                            .commitOffsets(
-                                                    asked.transactionalId(),
-                                                    TransactionErrors.producer(
-                                                            asked.producerId(),
-                                                            asked.producerEpoch()),
-                                                    Group.newBuilder()
-                                                            .setName(asked.groupId())
-                                                            .build(),
-                                                    true,
-                                                    Supplier::get,
-                                                    deadline()));
-                        });
+                TransactionErrors.of(() -> {
+                    require(asked.transactionalId(), connection.caller());
+                    GroupsApi.requireForCommits(asked.groupId(), connection.caller());
+                    LateEnds.carried(
+                            connection,
+                            topics.transactions()
+                                    .commitOffsets(
+                                            asked.transactionalId(),
+                                            TransactionErrors.producer(
+                                                    asked.producerId(), asked.producerEpoch()),
+                                            Group.newBuilder().setName(asked.groupId()).build(),
+                                            true,
+                                            Supplier::get,
+                                            deadline()));
+                });
         return new AddOffsetsToTxnResponseData().setErrorCode(error.error().code());
     }
 
@@ -165,29 +148,25 @@ record TransactionsApi(Topics topics) {
         var response = new EndTxnResponseData();
         boolean bumps = version >= BUMPS_FROM;
         ApiError error =
-                TransactionErrors.of(
-                        version >= FENCED_FROM,
-                        () -> {
-                            require(asked.transactionalId(), connection.caller());
-                            ProducerEpoch next =
-                                    topics.transactions()
-                                            .end(
-                                                    asked.transactionalId(),
-                                                    TransactionErrors.producer(
-                                                            asked.producerId(),
-                                                            asked.producerEpoch()),
-                                                    asked.committed(),
-                                                    bumps,
-                                                    (ongoing, began) -> {
-                                                        if (!bumps) {
-                                                            LateEnds.requireTimely(
-                                                                    connection, ongoing, began);
-                                                        }
-                                                    },
-                                                    deadline());
-                            response.setProducerId(next.getId())
-                                    .setProducerEpoch((short) next.getEpoch());
-                        });
+                TransactionErrors.of(() -> {
+                    require(asked.transactionalId(), connection.caller());
+                    ProducerEpoch next =
+                            topics.transactions()
+                                    .end(
+                                            asked.transactionalId(),
+                                            TransactionErrors.producer(
+                                                    asked.producerId(), asked.producerEpoch()),
+                                            asked.committed(),
+                                            bumps,
+                                            (ongoing, began) -> {
+                                                if (!bumps) {
+                                                    LateEnds.requireTimely(
+                                                            connection, ongoing, began);
+                                                }
+                                            },
+                                            deadline());
+                    response.setProducerId(next.getId()).setProducerEpoch((short) next.getEpoch());
+                });
         return response.setErrorCode(error.error().code());
     }
 }

@@ -239,7 +239,7 @@ final class ErrorCodesTest {
 
         assertThat(KafkaErrors.ofGroup(() -> api.newProducer(halved, ANYONE)).error())
                 .isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(new TransactionsApi(broker.topics()).init(empty, (short) 4, ANYONE).errorCode())
+        assertThat(new TransactionsApi(broker.topics()).init(empty, ANYONE).errorCode())
                 .isEqualTo(Errors.INVALID_REQUEST.code());
     }
 
