@@ -349,10 +349,13 @@ final class KafkaTransactionsTest {
             try (RawKafka live = kafka.raw(coordinator(), Optional.of("root"))) {
                 assertThat(live.call(end, 3).errorCounts()).containsOnlyKeys(Errors.NONE);
                 assertThat(live.call(add, 3).errorCounts()).containsOnlyKeys(Errors.NONE);
+                assertThat(produce(data, producer, 1, "second"))
+                        .as("the first batch after an abort")
+                        .isEqualTo("NOT_ENOUGH_REPLICAS");
                 assertThat(produce(data, producer, 1, "second")).isEqualTo("1");
 
-                abandoned.send(end, 3);
-                assertThat(abandoned.isEnded()).isTrue();
+                assertThat(abandoned.call(end, 3).errorCounts())
+                        .containsOnlyKeys(Errors.COORDINATOR_LOAD_IN_PROGRESS);
                 assertThat(live.call(end.setCommitted(true), 3).errorCounts())
                         .containsOnlyKeys(Errors.NONE);
             }

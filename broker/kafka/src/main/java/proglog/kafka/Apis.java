@@ -118,8 +118,9 @@ final class Apis {
         epochGroups = new EpochGroupsApi(all, coordinator);
         commits = new CommitsApi(all, coordinator);
         offsetFetch = new OffsetFetchApi(all, coordinator);
-        transactions = new TransactionsApi(all);
-        transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits);
+        LateRequests late = new LateRequests(all);
+        transactions = new TransactionsApi(all, late);
+        transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits, late);
         topics = new TopicsApi(all, Math.max(1, autoCreated));
         configs = new ConfigsApi(all, autoCreated, listeners);
         metrics = new PortMetrics(all, meter);
@@ -288,13 +289,16 @@ final class Apis {
             case InitProducerIdRequestData asked ->
                     asked.transactionalId() == null
                             ? produce.newProducer(asked, caller)
-                            : transactions.init(asked, caller);
+                            : transactions.init(asked, caller, Presence.on(connection));
             case AddPartitionsToTxnRequestData asked ->
-                    transactions.addPartitions(asked, connection);
-            case AddOffsetsToTxnRequestData asked -> transactions.addGroup(asked, connection);
+                    transactions.addPartitions(asked, caller, Presence.on(connection));
+            case AddOffsetsToTxnRequestData asked ->
+                    transactions.addGroup(asked, caller, Presence.on(connection));
             case TxnOffsetCommitRequestData asked ->
-                    transactionOffsets.commit(asked, request.version(), connection);
-            case EndTxnRequestData asked -> transactions.end(asked, request.version(), connection);
+                    transactionOffsets.commit(
+                            asked, request.version(), caller, Presence.on(connection));
+            case EndTxnRequestData asked ->
+                    transactions.end(asked, request.version(), caller, Presence.on(connection));
             case ListTransactionsRequestData asked ->
                     new TransactionAdminApi(all).list(asked, caller);
             case DescribeTransactionsRequestData asked ->

@@ -23,6 +23,7 @@ final class PipelineOrder {
                     Errors.NOT_LEADER_OR_FOLLOWER,
                     Errors.REQUEST_TIMED_OUT,
                     Errors.NOT_ENOUGH_REPLICAS,
+                    Errors.CONCURRENT_TRANSACTIONS,
                     Errors.KAFKA_STORAGE_ERROR);
 
     private final FirstBatches<Key> first = new FirstBatches<>();

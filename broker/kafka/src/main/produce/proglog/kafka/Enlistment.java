@@ -3,7 +3,9 @@ package proglog.kafka;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.ConcurrentTransactionsException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
@@ -67,6 +69,28 @@ final class Enlistment {
                 && !transactions.knows(partition, producer)) {
             throw Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.exception(
                     "the transaction's first batch is missing");
+        }
+    }
+
+    /// Rejects the transactional `batch` if it may be of a transaction that its producer has
+    /// aborted. A late batch of a committed one is a duplicate, which the partition recognizes.
+    void requireTimely(LogState partition, RecordBatch batch) {
+        if (version >= ADDS_FROM) { // the epoch says which transaction the batch means
+            return;
+        }
+        String id = Objects.requireNonNull(request.transactionalId());
+        Presence presence = Presence.on(connection);
+        OptionalLong abort =
+                transactions.lastAbortNanos(
+                        partition,
+                        TransactionErrors.producer(batch.producerId(), batch.producerEpoch()));
+        if (abort.isPresent()
+                && !presence.isShownSince(id, abort.getAsLong())
+                && !presence.isRetrySince(
+                        id, abort.getAsLong(), List.of(partition.getId(), batch.baseSequence()))) {
+            throw Errors.CONCURRENT_TRANSACTIONS.exception(
+                    "the batch may belong to an aborted transaction, so the producer must retry"
+                            + " it");
         }
     }
 

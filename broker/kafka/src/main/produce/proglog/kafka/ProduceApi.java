@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -105,9 +104,7 @@ final class ProduceApi {
                                                                     sent.records(),
                                                                     request.version()),
                                                             faulty,
-                                                            batch ->
-                                                                    enlistment.require(
-                                                                            partition, batch)));
+                                                            enlistment));
                         });
             }
         }
@@ -171,7 +168,7 @@ final class ProduceApi {
             this.result = result;
         }
 
-        void begin(ProducedBatch produced, FaultyRecords faulty, Consumer<RecordBatch> enlist) {
+        void begin(ProducedBatch produced, FaultyRecords faulty, Enlistment enlistment) {
             strict.ifPresent(min -> min.require(Errors.NOT_ENOUGH_REPLICAS));
             var faults = faulty.in(result.response(), partition);
             KafkaBatch valid =
@@ -183,7 +180,7 @@ final class ProduceApi {
             requireRoom(sent);
             boolean isTransactional = sent.isTransactional();
             if (isTransactional) {
-                enlist.accept(sent);
+                enlistment.require(state, sent);
             }
             var recompression = Recompression.of(sent, valid, partition);
             MemoryPool.Share share =
@@ -193,6 +190,9 @@ final class ProduceApi {
                 valid = recompression.map(Recompression::run).orElse(valid);
                 share.shrink(2 * valid.size()); // as a command and as an entry
                 result.place().requireTurn(partition); // after the last wait
+                if (isTransactional) {
+                    enlistment.requireTimely(state, sent); // likewise
+                }
                 connection.append(
                         partition,
                         valid,

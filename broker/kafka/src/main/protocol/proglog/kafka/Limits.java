@@ -70,6 +70,11 @@ final class Limits {
 
     static final long GROUP_BYTES = 2 << 20;
     static final int GROUP_NAME_CHARACTERS = 255;
+
+    /// Each partition of an open transaction holds its id. Streams adds about 40 characters to an
+    /// application's id, which may be almost as long as a topic's name.
+    static final int TRANSACTIONAL_ID_CHARACTERS = 1024;
+
     static final int COMMIT_METADATA_CHARACTERS = 4096;
 
     /// Of a regular expression, with its counted repetitions written out.

@@ -12,19 +12,20 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.named.Topics;
 import proglog.named.v1.Group;
+import proglog.named.v1.ProducerEpoch;
 
 /// Serves `TxnOffsetCommit`. The offsets wait in their transaction. Thread-safe.
 ///
 /// The member is checked and the offsets are proposed under the group coordinator's lock. So they
 /// are pending before a rebalance gives their partitions to another member, which then waits for
 /// the transaction's end.
-record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi commits) {
+record TransactionOffsetsApi(
+        Topics topics, Coordinator coordinator, CommitsApi commits, LateRequests late) {
 
     private static final short ADDS_FROM = 5; // KIP-890
 
     TxnOffsetCommitResponseData commit(
-            TxnOffsetCommitRequestData asked, short version, Connection connection) {
-        Caller caller = connection.caller();
+            TxnOffsetCommitRequestData asked, short version, Caller caller, Presence presence) {
         TransactionsApi.require(asked.transactionalId(), caller);
         GroupsApi.requireForCommits(asked.groupId(), caller);
         asked.topics()
@@ -58,19 +59,27 @@ record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi 
             }
         }
         if (!valid.isEmpty()) {
-            ApiError error = TransactionErrors.of(() -> store(asked, version, change, connection));
+            var sent =
+                    new LateRequests.Sent(
+                            asked.transactionalId(), producer(asked), asked, presence);
+            ApiError error =
+                    TransactionErrors.of(() ->
+                            late.ifTimely(
+                                    LateRequests.Step.OFFSETS,
+                                    sent,
+                                    () -> store(asked, version, change)));
             boolean isAbortable = error.is(Errors.INVALID_TXN_STATE);
-            Errors sent = isAbortable ? Errors.TRANSACTION_ABORTABLE : error.error();
-            valid.forEach(result -> result.setErrorCode(sent.code()));
+            Errors outcome = isAbortable ? Errors.TRANSACTION_ABORTABLE : error.error();
+            valid.forEach(result -> result.setErrorCode(outcome.code()));
         }
         return response;
     }
 
-    private void store(
-            TxnOffsetCommitRequestData asked,
-            short version,
-            Group.Builder change,
-            Connection connection) {
+    private static ProducerEpoch producer(TxnOffsetCommitRequestData asked) {
+        return TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
+    }
+
+    private void store(TxnOffsetCommitRequestData asked, short version, Group.Builder change) {
         Group offsets =
                 coordinator.with(led -> {
                     LongToIntFunction epochs = requireMember(led, asked, change);
@@ -85,13 +94,11 @@ record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi 
                                                     .build()));
                     return GroupExpiry.dated(change, System.currentTimeMillis());
                 });
-        LateEnds.carried(
-                connection,
+        var _ =
                 topics.transactions()
                         .commitOffsets(
                                 asked.transactionalId(),
-                                TransactionErrors.producer(
-                                        asked.producerId(), asked.producerEpoch()),
+                                producer(asked),
                                 offsets,
                                 version >= ADDS_FROM,
                                 propose ->
@@ -99,7 +106,7 @@ record TransactionOffsetsApi(Topics topics, Coordinator coordinator, CommitsApi 
                                             var _ = requireMember(led, asked, change);
                                             return propose.get();
                                         }),
-                                TransactionsApi.deadline()));
+                                TransactionsApi.deadline());
     }
 
     private static LongToIntFunction requireMember(

@@ -18,6 +18,8 @@ import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
+import proglog.kafka.LateRequests.Sent;
+import proglog.kafka.LateRequests.Step;
 import proglog.named.Topics;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
@@ -25,7 +27,7 @@ import proglog.named.v1.ProducerEpoch;
 import proglog.security.Action;
 
 /// Serves the requests by which a producer begins and ends its transactions. Thread-safe.
-record TransactionsApi(Topics topics) {
+record TransactionsApi(Topics topics, LateRequests late) {
 
     private static final short BUMPS_FROM = 5; // KIP-890
     private static final Duration REFRESH = Duration.ofSeconds(1);
@@ -37,45 +39,48 @@ record TransactionsApi(Topics topics) {
     /// Rejects a caller that may not write with the transactional id `id`.
     static void require(String id, Caller caller) {
         caller.requireOnTransaction(id);
-        if (id.isEmpty() || id.length() > Limits.GROUP_NAME_CHARACTERS) {
+        if (id.isEmpty() || id.length() > Limits.TRANSACTIONAL_ID_CHARACTERS) {
             throw Errors.INVALID_REQUEST.exception(
                     "a transactional id has 1 to %s characters"
-                            .formatted(Limits.GROUP_NAME_CHARACTERS));
+                            .formatted(Limits.TRANSACTIONAL_ID_CHARACTERS));
         }
     }
 
-    InitProducerIdResponseData init(InitProducerIdRequestData asked, Caller caller) {
+    InitProducerIdResponseData init(
+            InitProducerIdRequestData asked, Caller caller, Presence presence) {
         var response =
                 new InitProducerIdResponseData().setProducerId(-1).setProducerEpoch((short) -1);
-        ApiError error =
-                TransactionErrors.of(() -> {
-                    require(asked.transactionalId(), caller);
-                    if ((asked.producerId() == -1) != (asked.producerEpoch() == -1)) {
-                        throw Errors.INVALID_REQUEST.exception(
-                                "only one of producer id and epoch is set");
-                    }
-                    Optional<ProducerEpoch> present =
-                            Optional.of(
-                                            TransactionErrors.producer(
-                                                    asked.producerId(), asked.producerEpoch()))
-                                    .filter(one -> one.getId() != -1);
+        ApiError error = TransactionErrors.of(() -> init(asked, caller, presence, response));
+        return response.setErrorCode(error.error().code());
+    }
+
+    private void init(
+            InitProducerIdRequestData asked,
+            Caller caller,
+            Presence presence,
+            InitProducerIdResponseData response) {
+        String id = asked.transactionalId();
+        require(id, caller);
+        if ((asked.producerId() == -1) != (asked.producerEpoch() == -1)) {
+            throw Errors.INVALID_REQUEST.exception("only one of producer id and epoch is set");
+        }
+        ProducerEpoch named = TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
+        Optional<ProducerEpoch> present = Optional.of(named).filter(one -> one.getId() != -1);
+        late.ifTimely(
+                present.isPresent() ? Step.BUMP : Step.START,
+                new Sent(id, named, asked, presence),
+                () -> {
                     ProducerEpoch producer =
                             topics.transactions()
-                                    .init(
-                                            asked.transactionalId(),
-                                            asked.transactionTimeoutMs(),
-                                            present,
-                                            deadline());
+                                    .init(id, asked.transactionTimeoutMs(), present, deadline());
                     response.setProducerId(producer.getId())
                             .setProducerEpoch((short) producer.getEpoch());
                 });
-        return response.setErrorCode(error.error().code());
     }
 
     /// Adds all partitions or none.
     AddPartitionsToTxnResponseData addPartitions(
-            AddPartitionsToTxnRequestData asked, Connection connection) {
-        Caller caller = connection.caller();
+            AddPartitionsToTxnRequestData asked, Caller caller, Presence presence) {
         String id = asked.v3AndBelowTransactionalId();
         require(id, caller);
         var response = new AddPartitionsToTxnResponseData();
@@ -110,62 +115,62 @@ record TransactionsApi(Topics topics) {
         ProducerEpoch producer =
                 TransactionErrors.producer(
                         asked.v3AndBelowProducerId(), asked.v3AndBelowProducerEpoch());
+        Sent sent = new Sent(id, producer, asked, presence);
+        Runnable add = () -> topics.transactions().add(id, producer, partitions, deadline());
         Errors error =
-                !areAllValid
-                        ? Errors.OPERATION_NOT_ATTEMPTED
-                        : TransactionErrors.of(() ->
-                                        LateEnds.carried(
-                                                connection,
-                                                topics.transactions()
-                                                        .add(id, producer, partitions, deadline())))
-                                .error();
+                areAllValid
+                        ? TransactionErrors.of(() -> late.ifTimely(Step.ADD, sent, add)).error()
+                        : Errors.OPERATION_NOT_ATTEMPTED;
         valid.forEach(result -> result.setPartitionErrorCode(error.code()));
         return response;
     }
 
-    AddOffsetsToTxnResponseData addGroup(AddOffsetsToTxnRequestData asked, Connection connection) {
+    AddOffsetsToTxnResponseData addGroup(
+            AddOffsetsToTxnRequestData asked, Caller caller, Presence presence) {
+        String id = asked.transactionalId();
+        ProducerEpoch producer =
+                TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
+        Group group = Group.newBuilder().setName(asked.groupId()).build();
+        Runnable add =
+                () ->
+                        topics.transactions()
+                                .commitOffsets(
+                                        id, producer, group, true, Supplier::get, deadline());
         ApiError error =
                 TransactionErrors.of(() -> {
-                    require(asked.transactionalId(), connection.caller());
-                    GroupsApi.requireForCommits(asked.groupId(), connection.caller());
-                    LateEnds.carried(
-                            connection,
-                            topics.transactions()
-                                    .commitOffsets(
-                                            asked.transactionalId(),
-                                            TransactionErrors.producer(
-                                                    asked.producerId(), asked.producerEpoch()),
-                                            Group.newBuilder().setName(asked.groupId()).build(),
-                                            true,
-                                            Supplier::get,
-                                            deadline()));
+                    require(id, caller);
+                    GroupsApi.requireForCommits(asked.groupId(), caller);
+                    late.ifTimely(Step.ADD, new Sent(id, producer, asked, presence), add);
                 });
         return new AddOffsetsToTxnResponseData().setErrorCode(error.error().code());
     }
 
     /// Responds once a majority has the decision. The partitions get their markers after that.
-    EndTxnResponseData end(EndTxnRequestData asked, short version, Connection connection) {
+    EndTxnResponseData end(
+            EndTxnRequestData asked, short version, Caller caller, Presence presence) {
         var response = new EndTxnResponseData();
+        String id = asked.transactionalId();
+        ProducerEpoch producer =
+                TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
         boolean bumps = version >= BUMPS_FROM;
-        ApiError error =
-                TransactionErrors.of(() -> {
-                    require(asked.transactionalId(), connection.caller());
+        Runnable end =
+                () -> {
                     ProducerEpoch next =
                             topics.transactions()
-                                    .end(
-                                            asked.transactionalId(),
-                                            TransactionErrors.producer(
-                                                    asked.producerId(), asked.producerEpoch()),
-                                            asked.committed(),
-                                            bumps,
-                                            (ongoing, began) -> {
-                                                if (!bumps) {
-                                                    LateEnds.requireTimely(
-                                                            connection, ongoing, began);
-                                                }
-                                            },
-                                            deadline());
+                                    .end(id, producer, asked.committed(), bumps, deadline());
                     response.setProducerId(next.getId()).setProducerEpoch((short) next.getEpoch());
+                };
+        ApiError error =
+                TransactionErrors.of(() -> {
+                    require(id, caller);
+                    if (bumps) { // the epoch says which transaction the request means
+                        end.run();
+                    } else {
+                        late.ifTimely(
+                                asked.committed() ? Step.COMMIT : Step.ABORT,
+                                new Sent(id, producer, asked, presence),
+                                end);
+                    }
                 });
         return response.setErrorCode(error.error().code());
     }

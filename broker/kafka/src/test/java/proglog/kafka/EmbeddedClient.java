@@ -39,11 +39,13 @@ final class EmbeddedClient implements AutoCloseable {
     private final Connection connection;
 
     EmbeddedClient(Action permitted, RequestHandler api) {
+        this(caller(permitted), api);
+    }
+
+    EmbeddedClient(Caller caller, RequestHandler api) {
         LogThrottle log = new LogThrottle(logged::add);
         var slot = new ConnectionSlots(1, 1, Duration.ZERO, log).admit(ADDRESS, () -> {});
-        connection =
-                Connection.start(
-                        new Client(channel, log), caller(permitted), slot.orElseThrow(), api);
+        connection = Connection.start(new Client(channel, log), caller, slot.orElseThrow(), api);
     }
 
     static Caller caller(Action permitted) {

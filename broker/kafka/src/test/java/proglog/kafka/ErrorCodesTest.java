@@ -239,7 +239,10 @@ final class ErrorCodesTest {
 
         assertThat(KafkaErrors.ofGroup(() -> api.newProducer(halved, ANYONE)).error())
                 .isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(new TransactionsApi(broker.topics()).init(empty, ANYONE).errorCode())
+        assertThat(
+                        new TransactionsApi(broker.topics(), new LateRequests(broker.topics()))
+                                .init(empty, ANYONE, new Presence(0))
+                                .errorCode())
                 .isEqualTo(Errors.INVALID_REQUEST.code());
     }
 

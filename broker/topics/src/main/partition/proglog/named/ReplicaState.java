@@ -60,6 +60,7 @@ final class ReplicaState implements LogExtension {
             new TransactionStore(offsets -> groups.apply(ByteBuffer.wrap(offsets.toByteArray())));
     private final PartitionTransactions transactions =
             new PartitionTransactions(this::compactedEnd);
+    private final RecentAborts aborts = new RecentAborts();
     private final Markers markers = new Markers(this::engine, transactions);
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Consensus<?>> engine = Optional.empty(); // set once, by started
@@ -184,7 +185,7 @@ final class ReplicaState implements LogExtension {
             case CommandKind.TRIM -> trimTo(content.getLong());
             case CommandKind.TRANSACTIONS -> transactionalIds.apply(content);
             case CommandKind.MARKER -> {
-                transactions.apply(content);
+                aborts.applied(transactions.apply(content));
                 wake();
             }
             case CommandKind.EVICTION ->
@@ -265,6 +266,7 @@ final class ReplicaState implements LogExtension {
         groups.restore(sections.getOrDefault(CommandKind.GROUPS, new byte[0]));
         groups.rosters().restore(sections.getOrDefault(CommandKind.ROSTERS, new byte[0]));
         transactions.restore(sections.getOrDefault(CommandKind.MARKER, new byte[0]), first);
+        aborts.restored();
         transactionalIds.restore(sections.getOrDefault(CommandKind.TRANSACTIONS, new byte[0]));
         DataInputStream in =
                 new DataInputStream(
@@ -329,6 +331,10 @@ final class ReplicaState implements LogExtension {
 
     Sequences sequences() {
         return sequences;
+    }
+
+    RecentAborts aborts() {
+        return aborts;
     }
 
     PartitionTransactions transactions() {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -131,6 +132,13 @@ public final class Transactions {
     /// Decides the transaction of `producer`, and returns the producer for the next one.
     ///
     /// @param bumps whether the producer expects a new epoch, as in KIP-890
+    public ProducerEpoch end(
+            String id, ProducerEpoch producer, boolean commits, boolean bumps, Deadline deadline) {
+        return end(id, producer, commits, bumps, (_, _) -> {}, deadline);
+    }
+
+    /// The same with a `check`.
+    ///
     /// @param check sees the ongoing transaction before the decision, with the `System.nanoTime` at
     ///   which this node learned of it, and may throw
     public ProducerEpoch end(
@@ -206,6 +214,12 @@ public final class Transactions {
     /// `producer`.
     public boolean knows(LogState partition, ProducerEpoch producer) {
         return led(partition).replicated().sequences().knows(producer.getId());
+    }
+
+    /// A `System.nanoTime` after which `partition`, which this node must lead, has aborted no
+    /// transaction of `producer`. It is empty if there has been no such abort.
+    public OptionalLong lastAbortNanos(LogState partition, ProducerEpoch producer) {
+        return led(partition).replicated().aborts().last(producer);
     }
 
     private Replica led(LogState partition) {

@@ -267,11 +267,14 @@ public final class PartitionTransactions {
                 + (long) BYTES_OF_A_PRODUCER * (open.size() + (haveExpired ? 0 : ended.size()));
     }
 
-    /// Applies a marker. It also drops the ranges that compaction has removed. That must happen on
-    /// this thread, so that no snapshot has fewer ranges than its compacted part needs.
-    void apply(ByteBuffer command) {
+    /// Applies a marker, and returns it. It also drops the ranges that compaction has removed. That
+    /// must happen on this thread, so that no snapshot has fewer ranges than its compacted part
+    /// needs.
+    Marker apply(ByteBuffer command) {
         try {
-            apply(Marker.parseFrom(command), compactedEnd.getAsLong());
+            Marker marker = Marker.parseFrom(command);
+            apply(marker, compactedEnd.getAsLong());
+            return marker;
         } catch (InvalidProtocolBufferException malformed) {
             throw new CorruptLogException("a transaction's marker cannot be read", malformed);
         }
