@@ -97,7 +97,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     ///
     /// @param present the producer, if it asks for a new epoch and is not a successor
     TransactionState init(int timeoutMillis, Optional<ProducerEpoch> present) {
-        boolean isRetry = present.filter(this::isPrevious).isPresent();
+        boolean isRetry = present.filter(one -> isPrevious(one) || isEarlier(one)).isPresent();
         if (isLive()
                 && !isRetry
                 && present.filter(one -> !one.equals(state.getProducer())).isPresent()) {
@@ -127,6 +127,16 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
 
     private boolean isPrevious(ProducerEpoch producer) {
         return isLive() && state.hasPrevious() && state.getPrevious().equals(producer);
+    }
+
+    // As in Kafka, the request for the present epoch may be repeated between its transactions.
+    private boolean isEarlier(ProducerEpoch producer) {
+        ProducerEpoch next = producer.toBuilder().setEpoch(producer.getEpoch() + 1).build();
+        return isLive()
+                && !isOngoing(state)
+                && state.hasEarlier()
+                && state.getEarlier().equals(producer)
+                && state.getProducer().equals(next);
     }
 
     private ProducerEpoch newProducer() {
@@ -226,7 +236,11 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
             throw invalid("the producer has not added this partition or group to a transaction");
         }
         requireComplete();
-        return isOngoing(state) ? state.toBuilder() : begun(state.toBuilder()).clearPrevious();
+        if (isOngoing(state)) {
+            return state.toBuilder();
+        }
+        TransactionState.Builder next = begun(state.toBuilder()).clearPrevious();
+        return state.hasPrevious() ? next.setEarlier(state.getPrevious()) : next;
     }
 
     private TransactionState.Builder begun(TransactionState.Builder next) {

@@ -99,6 +99,20 @@ final class TransactionTest {
         assertThat(state.getNumber()).isEqualTo(decided.getNumber() + 1);
     }
 
+    @Test
+    void aRequestForANewEpochMayBeRepeatedBetweenTheTransactionsOfThatEpoch() {
+        Optional<ProducerEpoch> before = Optional.of(producer);
+        producer = init(before);
+        begin();
+        assertThat(rejection(one -> one.init(TIMEOUT, before))).isEqualTo("PRODUCER_FENCED");
+        var _ = apply(one -> one.end(producer, true, false));
+        complete();
+
+        assertThat(init(before)).isEqualTo(producer);
+        var _ = init(Optional.empty());
+        assertThat(rejection(one -> one.init(TIMEOUT, before))).isEqualTo("PRODUCER_FENCED");
+    }
+
     // Flink commits again after a restart, with a producer that has negotiated nothing.
     @Test
     void aCommitMayBeRepeatedWithoutKip890() {
