@@ -350,6 +350,14 @@ final class LateRequestsTest {
     }
 
     @Test
+    void aBatchDoesNotOvertakeTheFirstOneOfAProducerThatHasAMarker() {
+        succeed(live, addPartition(), end(true), addPartition());
+
+        assertThat(error(live, batch(1))).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        succeed(live, batch(0), batch(1));
+    }
+
+    @Test
     void eachRequestMayBeRetriedOnANewConnectionAfterALostResponse() {
         for (ApiMessage request :
                 List.of(addPartition(), batch(0), addGroup(), offset(7), end(true))) {

@@ -149,14 +149,25 @@ final class ReplicaState implements LogExtension {
         Supplier<CompletableFuture<OffsetRange>> counted =
                 () -> end.propose(term, batch.count(), () -> propose.apply(batch.command()));
         return switch (BatchHeader.Codec.read(batch.first())) {
-            case Stamp stamp when stamp.producer() >= 0 ->
-                    sequences.propose(term, stamp, batch.count(), batch.timeMillis(), counted);
+            case Stamp stamp when stamp.producer() >= 0 -> {
+                requireFirstAfterMarker(stamp);
+                yield sequences.propose(term, stamp, batch.count(), batch.timeMillis(), counted);
+            }
             case BatchHeader.ExpectedEnd expected -> {
                 end.require(term, expected.offset(), engine().commands().orElseThrow());
                 yield counted.get();
             }
             case Stamp _, BatchHeader.None _ -> counted.get();
         };
+    }
+
+    // As in Kafka, only an unknown producer may begin anywhere, and a marker makes it known.
+    private void requireFirstAfterMarker(Stamp stamp) {
+        if (stamp.sequence() != 0
+                && transactions.hasEndedAny(stamp.producer())
+                && sequences.hasNeverHad(stamp.producer())) {
+            throw Partition.Refusal.GAP.exception();
+        }
     }
 
     private static Optional<ProducerEpoch> transactionalProducer(BatchView batch) {

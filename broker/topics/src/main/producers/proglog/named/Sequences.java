@@ -176,14 +176,20 @@ final class Sequences {
     // After the first term, an earlier batch may have failed at another leader.
     private void requireFirst(Stamp batch) {
         long producer = batch.producer();
-        boolean mayBeForgotten =
-                (horizon > created && producer <= horizon)
-                        || (recovery.getEpoch() > 0
-                                && producer >> TIME_SHIFT <= recovery.getMillis());
-        if (refused.mayOvertake(producer, batch, term > 1 && !mayBeForgotten)) {
+        if (refused.mayOvertake(producer, batch, term > 1 && !mayBeForgotten(producer))) {
             refused.failed(producer, batch);
             throw Refusal.FORGOTTEN.exception();
         }
+    }
+
+    private boolean mayBeForgotten(long producer) {
+        return (horizon > created && producer <= horizon)
+                || (recovery.getEpoch() > 0 && producer >> TIME_SHIFT <= recovery.getMillis());
+    }
+
+    /// Whether it is certain that the partition has never had a batch of `producer`.
+    synchronized boolean hasNeverHad(long producer) {
+        return !knows(producer) && !mayBeForgotten(producer);
     }
 
     synchronized boolean remembers(long producer) {

@@ -237,6 +237,10 @@ public final class PartitionTransactions {
         return last != null && last.getNumber() >= marker.getNumber();
     }
 
+    synchronized boolean hasEndedAny(long producer) {
+        return ended.containsKey(producer);
+    }
+
     /// The offset at which compaction must end at the latest, if it wants to end at `wanted`. The
     /// record before it is committed, because a compacted part ends with a record.
     synchronized long cleanableEnd(long wanted) {
