@@ -127,6 +127,24 @@ tests:
                 Each append waits for a sync. Another program may be writing to this disk, the disk may be failing, or
                 a cloud volume may have used up its quota of operations. Check with `iostat -x 1`.
 
+  - name: a transaction that stays open
+    interval: 1m
+    input_series:
+      - series: 'proglog_logs_transaction_age_seconds{job="proglog", instance="a", proglog_log="orders"}'
+        values: '0+60x30'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: ProglogTransactionOpen
+      - eval_time: 17m
+        alertname: ProglogTransactionOpen
+        exp_alerts:
+          - exp_labels: {severity: warning, job: proglog, proglog_log: orders}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogtransactionopen
+              summary: 'a transaction has been open in orders for more than 15 minutes'
+              description: >-
+                Consumers with read_committed wait for its end. `proglog topic describe` names it.
+
   - name: a changed access list that is invalid, and certificates that expire in thirty days and in a year
     interval: 1m
     input_series:

@@ -224,6 +224,15 @@ groups:
             One of only two zones has a majority of the replicas: add a node in a third zone, and rebalance.
             {{- end }} `proglog log describe {{ $labels.proglog_log }}` has the details.
 
+      - alert: ProglogTransactionOpen
+        expr: max by (job, proglog_log) (proglog_logs_transaction_age_seconds{job="proglog"}) > 900
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogtransactionopen
+          summary: 'a transaction has been open in {{ $labels.proglog_log }} for more than 15 minutes'
+          description: >-
+            Consumers with read_committed wait for its end. `proglog topic describe` names it.
+
       - alert: ProglogHeapNearlyFull
         expr: |
           sum by (job, instance) (jvm_memory_used_after_last_gc_bytes{job="proglog", jvm_memory_type="heap"})
