@@ -88,6 +88,13 @@ final class PagesTest {
                 .contains("\n" + read("examples/clients/java/src/main/java/Client.java") + "```\n");
     }
 
+    @Test
+    void thePageOfTransactionsShowsItsExample() throws IOException {
+        assertThat(read("docs/transactions.md"))
+                .as("copy it into the page")
+                .contains("\n" + read("examples/clients/kafka/Invoices.java") + "```\n");
+    }
+
     private String read(String file) throws IOException {
         return Files.readString(repository.root().resolve(file));
     }

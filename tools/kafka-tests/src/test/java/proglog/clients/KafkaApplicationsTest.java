@@ -88,6 +88,36 @@ final class KafkaApplicationsTest {
     }
 
     @Test
+    void theManualsProgramCommitsItsInvoicesWithItsOffset() throws Exception {
+        var topics =
+                List.of(
+                        new NewTopic("sales", 1, (short) 3),
+                        new NewTopic("invoices", 1, (short) 3));
+        proglog.admin().createTopics(topics).all().get();
+        proglog.producer().send(new ProducerRecord<>("sales", "2 pencils")).get();
+        String source =
+                Path.of("../../examples/clients/kafka/Invoices.java").toAbsolutePath().toString();
+
+        try (Program invoices =
+                cluster.start(
+                        "",
+                        Program.java("", source, cluster.file("client.properties").toString()))) {
+            invoices.await(() -> invoices.printed().contains("committed 1"));
+        }
+
+        Background.until(() -> !proglog.values("invoices").isEmpty());
+        assertThat(proglog.values("invoices")).containsExactly("invoice for 2 pencils");
+        assertThat(
+                        proglog.admin()
+                                .listConsumerGroupOffsets("invoicing")
+                                .partitionsToOffsetAndMetadata()
+                                .get()
+                                .values())
+                .map(OffsetAndMetadata::offset)
+                .containsExactly(1L);
+    }
+
+    @Test
     void flinksSinkCommitsItsCheckpointAndAbortsTheRestAfterAFailure() throws Exception {
         proglog.admin().createTopics(List.of(new NewTopic("flink", 1, (short) 3))).all().get();
         Object checkpoint;
