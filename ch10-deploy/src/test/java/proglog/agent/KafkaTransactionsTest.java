@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -308,6 +310,32 @@ final class KafkaTransactionsTest {
             assertThatThrownBy(producer::commitTransaction)
                     .isInstanceOf(ProducerFencedException.class);
         }
+    }
+
+    @Test
+    void eachReplicaDescribesAProducerWithTheCoordinatorsEpochOfItsMarker() throws Exception {
+        try (var producer = producer(60_000)) {
+            write(producer, "committed");
+            producer.commitTransaction();
+        }
+
+        for (var node : admin.describeCluster().nodes().get()) {
+            var options = new DescribeProducersOptions().brokerId(node.id());
+            Background.until(() -> coordinatorEpochs(options).equals(List.of(OptionalInt.of(0))));
+        }
+    }
+
+    private List<OptionalInt> coordinatorEpochs(DescribeProducersOptions options) {
+        return admin
+                .describeProducers(List.of(partition(0)), options)
+                .partitionResult(partition(0))
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .activeProducers()
+                .stream()
+                .map(ProducerState::coordinatorEpoch)
+                .toList();
     }
 
     @Test

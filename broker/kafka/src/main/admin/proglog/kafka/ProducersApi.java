@@ -16,7 +16,7 @@ import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.security.Action;
 
-/// Lists the idempotent producers of the partitions that this node leads. Thread-safe.
+/// Lists the idempotent producers of the partitions of which this node has a replica. Thread-safe.
 record ProducersApi(Topics topics) {
 
     // Each timestamp costs a read. After this time, a response leaves the remaining ones unknown.
@@ -38,7 +38,7 @@ record ProducersApi(Topics topics) {
                 ApiError error =
                         KafkaErrors.ofPartition(() -> {
                             caller.requireOnTopic(topic.getKey(), Action.CONSUME);
-                            Partition partition = KafkaErrors.led(topics, topic.getKey(), index);
+                            Partition partition = replica(topic.getKey(), index);
                             result.setActiveProducers(producers(partition, deadline));
                         });
                 result.setErrorCode(error.error().code()).setErrorMessage(error.message());
@@ -46,6 +46,18 @@ record ProducersApi(Topics topics) {
             }
         }
         return response;
+    }
+
+    private Partition replica(String topic, int index) {
+        return topics.partition(topic, index)
+                .flatMap(topics.admin()::open)
+                .orElseGet(() -> KafkaErrors.led(topics, topic, index));
+    }
+
+    // Kafka shows a coordinator's epoch once a marker has brought one, and tools pass it to an
+    // abort. Here an abort needs none.
+    private static int coordinatorEpoch(Partition partition, long producer) {
+        return partition.transactions().hasEndedAny(producer) ? 0 : -1;
     }
 
     private static List<ProducerState> producers(Partition partition, Deadline deadline) {
@@ -62,7 +74,7 @@ record ProducersApi(Topics topics) {
                                 .setLastSequence(one.lastSequence())
                                 .setLastTimestamp(timestamp(partition, one.lastOffset(), deadline))
                                 .setCurrentTxnStartOffset(starts.getOrDefault(one.id(), -1L))
-                                .setCoordinatorEpoch(-1))
+                                .setCoordinatorEpoch(coordinatorEpoch(partition, one.id())))
                 .toList();
     }
 

@@ -44,6 +44,11 @@ public final class ClusterAdmin {
         return routes.reconciler().open(partition).map(replica -> replica.report(true));
     }
 
+    /// This node's replica of `partition` if it is open. A follower's state may be stale.
+    public Optional<Partition> open(LogState partition) {
+        return routes.reconciler().open(partition).map(Replica::partition);
+    }
+
     /// This node's replica of `partition` if it leads. Waits briefly for one that has just been
     /// elected.
     public Optional<Partition> awaitLed(LogState partition) {

@@ -237,7 +237,8 @@ public final class PartitionTransactions {
         return last != null && last.getNumber() >= marker.getNumber();
     }
 
-    synchronized boolean hasEndedAny(long producer) {
+    /// Whether the partition remembers the end of a transaction of the producer id `producer`.
+    public synchronized boolean hasEndedAny(long producer) {
         return ended.containsKey(producer);
     }
 
