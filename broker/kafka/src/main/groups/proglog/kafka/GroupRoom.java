@@ -57,21 +57,22 @@ final class GroupRoom {
         long own = store.bytesOf(committer);
         if (claim != Claim.ESTABLISHED
                 && family + growth > OF_A_FAMILY.of(STORED_BYTES, all - family)) {
-            throw rejection(error, "with names like", name, family, claim);
+            String names = VisibleText.line(Share.family(name));
+            throw rejection(error, "with names like '%s'".formatted(names), claim);
         }
         if (own + growth > new Share(claim.eighths).of(STORED_BYTES, all - own)) {
-            throw rejection(error, "of the principal of", name, own, claim);
+            throw rejection(error, "of a principal", claim);
         }
     }
 
-    private ApiException rejection(
-            Errors error, String which, String name, long bytes, Claim claim) {
-        return crowding.rejection(
-                error,
-                ("the consumer groups %s '%s' take their share of %s bytes, so %s among them are"
+    // The message is the same for each group of a family, so that the server log has it once.
+    private ApiException rejection(Errors error, String which, Claim claim) {
+        String reason =
+                ("the consumer groups %s take their share of the memory, so %s among them are"
                                 + " rejected until some expire: reuse a group.id, or delete"
                                 + " abandoned groups with kafka-consumer-groups --delete")
-                        .formatted(which, VisibleText.line(name), bytes, claim.refused));
+                        .formatted(which, claim.refused);
+        return crowding.rejection(error, reason);
     }
 
     /// Fails unless the members of all groups may have `bytes` together. The client retries.
