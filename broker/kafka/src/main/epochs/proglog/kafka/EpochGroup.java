@@ -24,13 +24,9 @@ import proglog.named.v1.RosterMember;
 /// Not thread-safe.
 ///
 /// A change of members, subscriptions or topics raises the group's epoch, and gives it a new
-/// [Target]. Each member then moves towards that target at its own heartbeats, while the others
-/// keep reading:
+/// [Target]. The [Handover] then moves each member towards that target.
 ///
-/// ```text
-///   gives up the partitions   ─▶   gets the    ─▶   gets each new partition
-///   that are not its target        new epoch        once it has no owner
-/// ```
+/// Any response may be lost, so an assignment is repeated until its member has acknowledged it.
 final class EpochGroup {
 
     /// Kafka's default of `group.consumer.session.timeout.ms`.
@@ -44,8 +40,8 @@ final class EpochGroup {
 
     private final String name;
     private final Map<String, EpochMember> members = new LinkedHashMap<>();
-    private final Set<PartitionKey> owned = new HashSet<>(); // by any member
     private final Target target;
+    private final Handover handover;
     private final Set<String> unstored = new HashSet<>(); // the ids of changed and removed members
     private final Set<String> storing = new HashSet<>();
     private int epoch;
@@ -55,19 +51,22 @@ final class EpochGroup {
     EpochGroup(Roster stored, long now) {
         name = stored.getName();
         epoch = Math.max(1, stored.getEpoch()); // a member with the epoch 0 would be joining
-        stored.getMembersList().forEach(member -> add(new EpochMember(member, now)));
-        target = new Target(Math.max(1, stored.getTargetEpoch()), members.values());
+        List<EpochMember> loaded =
+                stored.getMembersList().stream().map(one -> new EpochMember(one, now)).toList();
+        target = new Target(Math.max(1, stored.getTargetEpoch()), loaded);
+        handover = new Handover(target, unstored::add);
+        loaded.forEach(this::add);
     }
 
     private void add(EpochMember member) {
         members.put(member.id(), member);
-        owned.addAll(member.owned());
+        handover.add(member);
         memberBytes += EpochMember.bytes(member.profile);
     }
 
     private void drop(EpochMember member) {
         members.remove(member.id());
-        member.owned().forEach(owned::remove);
+        handover.drop(member);
         memberBytes -= EpochMember.bytes(member.profile);
         unstored.add(member.id());
     }
@@ -89,11 +88,12 @@ final class EpochGroup {
         heartbeat.matches().ifPresent(found -> member.searched = Optional.of(found.search()));
         epoch = target.update(epoch, members.values(), topics, room);
         member.heard = now;
-        boolean isReassigned = reconcile(member, heartbeat, topics, now);
-        if (isReassigned || heartbeat.isFull()) {
+        heartbeat.owned().ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
+        handover.move(member, heartbeat.epoch(), heartbeat.owned(), topics, now);
+        if (!member.knowsAssignment || heartbeat.isFull()) {
             response.setAssignment(assignment(member));
         }
-        boolean waits = member.revoking.isEmpty() && !hasArrived(member);
+        boolean waits = handover.state(member) == MemberState.UNRELEASED_PARTITIONS;
         return response.setMemberEpoch(member.epoch)
                 .setHeartbeatIntervalMs(waits ? WAITING_MILLIS : HEARTBEAT_MILLIS);
     }
@@ -133,8 +133,8 @@ final class EpochGroup {
         }
         if (member.readsLostRecords(topics)) {
             // The new epoch fences the commits that the member has sent before it rejoined.
-            var _ = member.revoke(_ -> true, now);
-            release(member);
+            member.revoke(_ -> true, now);
+            handover.release(member);
             epoch++;
         }
         update(member, profile);
@@ -175,57 +175,6 @@ final class EpochGroup {
         unstored.add(member.id());
     }
 
-    // Returns whether the partitions that are assigned to the member have changed.
-    private boolean reconcile(
-            EpochMember member, Heartbeat heartbeat, TopicLayout topics, long now) {
-        if (hasArrived(member)) {
-            return false;
-        }
-        int epochBefore = member.epoch;
-        Set<PartitionKey> before = Set.copyOf(member.assigned.keySet());
-        Set<PartitionKey> wanted = target.of(member.id());
-        if (EpochMember.mayRead(heartbeat, member.revoking.keySet())) {
-            Set<String> subscribed = EpochMember.topics(member.profile);
-            var _ =
-                    member.revoke(
-                            key -> !subscribed.contains(topics.names().get(key.topic())), now);
-        } else {
-            release(member);
-            var _ = member.revoke(key -> !wanted.contains(key), now);
-            if (!EpochMember.mayRead(heartbeat, member.revoking.keySet())) {
-                release(member);
-                member.epoch = target.epoch();
-                wanted.stream()
-                        .filter(key -> !owned.contains(key))
-                        .forEach(key ->
-                                member.assigned.put(
-                                        key, key.owned(member.epoch, topics.logEpoch(key))));
-                owned.addAll(member.assigned.keySet());
-            }
-        }
-        boolean isReassigned = !member.assigned.keySet().equals(before);
-        if (isReassigned || member.epoch != epochBefore) {
-            member.previousEpoch = epochBefore;
-            unstored.add(member.id());
-        }
-        return isReassigned;
-    }
-
-    private void release(EpochMember member) {
-        if (!member.revoking.isEmpty()) {
-            member.revoking.keySet().forEach(owned::remove);
-            member.revoking.clear();
-            unstored.add(member.id());
-        }
-    }
-
-    // In the target's epoch, a member has only partitions of its target.
-    private boolean hasArrived(EpochMember member) {
-        return member.epoch == target.epoch()
-                && member.revoking.isEmpty()
-                && member.assigned.size() == target.of(member.id()).size();
-    }
-
     private static Assignment assignment(EpochMember member) {
         Assignment assignment = new Assignment();
         PartitionKey.byTopic(member.assigned.keySet())
@@ -245,7 +194,7 @@ final class EpochGroup {
             remove(member);
             return;
         }
-        release(member);
+        handover.release(member);
         member.epoch = Heartbeat.RESTARTS;
         member.assigned.replaceAll((_, one) -> one.toBuilder().clearEpoch().build());
         member.heard = now;
@@ -360,7 +309,7 @@ final class EpochGroup {
         if (epoch > target.epoch()) {
             return "Assigning";
         }
-        return members.values().stream().allMatch(this::hasArrived) ? "Stable" : "Reconciling";
+        return members.values().stream().allMatch(handover::hasArrived) ? "Stable" : "Reconciling";
     }
 
     /// Whether the group has no members, and that is stored.

@@ -23,9 +23,10 @@ final class EpochMember {
     RosterMember profile;
 
     int epoch;
-    int previousEpoch;
+    int previousEpoch; // the one that the client had at the member's last change
     final Map<PartitionKey, Ownership> assigned = new HashMap<>();
     final Map<PartitionKey, Ownership> revoking = new HashMap<>();
+    boolean knowsAssignment; // the client has acknowledged it to this coordinator
     long heard;
     long revokingSince;
     Optional<Heartbeat.Search> searched = Optional.empty();
@@ -82,13 +83,13 @@ final class EpochMember {
         return Optional.ofNullable(assigned.getOrDefault(partition, revoking.get(partition)));
     }
 
-    /// Fences a heartbeat from another epoch. The previous epoch passes, because the member may
-    /// have missed a response.
+    /// Fences a heartbeat from another epoch, unless the member may have missed the responses since.
     void requireEpoch(Heartbeat heartbeat) {
         boolean isRetry =
                 heartbeat.epoch() < epoch
-                        && heartbeat.epoch() == previousEpoch
-                        && heartbeat.owned().filter(assigned.keySet()::containsAll).isPresent();
+                        && heartbeat.epoch() >= previousEpoch
+                        && previousEpoch > Heartbeat.JOINS
+                        && heartbeat.owned().map(owned()::containsAll).orElse(true);
         if (heartbeat.epoch() != epoch && !isRetry) {
             throw Errors.FENCED_MEMBER_EPOCH.exception(
                     "the member has the epoch %s, not %s; it must give up its partitions and rejoin"
@@ -104,18 +105,8 @@ final class EpochMember {
                                 ownership(key).orElseThrow().getLogEpoch() < topics.logEpoch(key));
     }
 
-    /// Whether the member may still read one of `partitions`, as far as `heartbeat` tells.
-    static boolean mayRead(Heartbeat heartbeat, Collection<PartitionKey> partitions) {
-        return !partitions.isEmpty()
-                && heartbeat
-                        .owned()
-                        .map(own -> !Collections.disjoint(own, partitions))
-                        .orElse(true);
-    }
-
-    /// Tells the member to give up the assigned partitions that are `unwanted`. Returns whether it
-    /// has any.
-    boolean revoke(Predicate<PartitionKey> unwanted, long now) {
+    /// Tells the member to give up the assigned partitions that are `unwanted`.
+    void revoke(Predicate<PartitionKey> unwanted, long now) {
         int before = revoking.size();
         assigned.forEach((key, ownership) -> {
             if (unwanted.test(key)) {
@@ -124,7 +115,6 @@ final class EpochMember {
         });
         revoking.keySet().forEach(assigned::remove);
         revokingSince = revoking.size() > before ? now : revokingSince;
-        return revoking.size() > before;
     }
 
     /// Whether its session has ended, or it has kept a partition beyond its rebalance timeout.

@@ -53,6 +53,7 @@ final class EpochGroupSimulationTest {
         private final long seed;
         private final SplittableRandom random;
         private final String assignor;
+        private final boolean noticesLosses; // Java's client does, and librdkafka does not
         private final ScriptedGroups log = new ScriptedGroups();
         private final Map<String, Integer> counts = new HashMap<>(Map.of("a", 4, "b", 3));
         private final List<Consumer> consumers = new ArrayList<>();
@@ -65,6 +66,7 @@ final class EpochGroupSimulationTest {
             this.seed = seed;
             random = new SplittableRandom(seed);
             assignor = random.nextBoolean() ? "uniform" : "range";
+            noticesLosses = seed % 2 == 0;
         }
 
         void disturb() {
@@ -139,13 +141,14 @@ final class EpochGroupSimulationTest {
         private void fence(Consumer one) {
             one.epoch = Heartbeat.JOINS;
             one.told = Set.of();
+            one.sendsAll = true;
             adopt(one);
         }
 
         // A consumer takes its time to give partitions up, and reads new ones at once.
         private void adopt(Consumer one) {
+            one.sendsAll |= !one.reading.equals(one.told);
             one.reading = one.told;
-            one.sendsAll = true;
         }
 
         private EpochGroup group() {
@@ -161,7 +164,7 @@ final class EpochGroupSimulationTest {
                                     .setServerAssignor(assignor)
                                     .setSubscribedTopicNames(one.topics)
                             : Heartbeats.plain(one.id, one.epoch);
-            one.sendsAll = true;
+            one.sendsAll |= noticesLosses;
             try {
                 call(one, request, mayFail).ifPresent(response -> hear(one, response));
             } catch (ApiException _) {
@@ -176,7 +179,7 @@ final class EpochGroupSimulationTest {
             if (response.assignment() != null) {
                 one.told = Heartbeats.assigned(response);
                 one.reading = new HashSet<>(one.reading);
-                one.reading.addAll(one.told);
+                one.sendsAll = one.reading.addAll(one.told);
             }
         }
 

@@ -90,15 +90,43 @@ final class EpochGroupTest {
         var _ = send(owning("ann", 2, kept));
 
         assertThat(send(owning("ann", 2, kept)).memberEpoch()).isEqualTo(3);
+        assertThat(send(plain("ann", 2)).memberEpoch()).isEqualTo(3);
         assertThat(
                         List.of(
                                 owning("ann", 2, both),
-                                plain("ann", 2),
                                 owning("ann", 1, kept),
                                 plain("ann", 4)))
                 .map(this::error)
                 .containsOnly(Errors.FENCED_MEMBER_EPOCH);
         assertThat(error(plain("cy", 3))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void repeatsAnAssignmentUntilItsMemberHasAcknowledgedIt() {
+        assertThat(assigned(send(plain("ann", 2)))).isEqualTo(both);
+        assertThat(send(owning("ann", 2, both)).assignment()).isNull();
+        Set<PartitionKey> kept = beginRebalance();
+
+        assertThat(assigned(send(plain("ann", 2)))).isEqualTo(kept);
+        assertThat(assigned(send(owning("ann", 2, both)))).isEqualTo(kept);
+        group = new EpochGroup(group.roster(), now);
+        assertThat(assigned(send(plain("ann", 2)))).isEqualTo(kept);
+
+        assertThat(send(owning("ann", 2, kept)).assignment()).isNull();
+        assertThat(send(plain("ann", 3)).assignment()).isNull();
+    }
+
+    @Test
+    void keepsAMemberThatHasMissedSeveralEpochs() {
+        for (int partitions = 3; partitions <= 5; partitions++) {
+            topics = Heartbeats.topics(Map.of("orders", partitions));
+            var lost = send(plain("ann", 2));
+            assertThat(lost.memberEpoch()).isEqualTo(partitions);
+            assertThat(assigned(lost)).hasSize(partitions);
+        }
+        group = new EpochGroup(group.roster(), now);
+
+        assertThat(assigned(send(plain("ann", 2)))).hasSize(5);
     }
 
     @Test
@@ -173,7 +201,7 @@ final class EpochGroupTest {
     void fencesOnlyTheOwnerOfARecoveredPartitionAndKeepsThatPartitionForIt() {
         Set<PartitionKey> kept = beginRebalance();
         var _ = send(owning("ann", 2, kept));
-        var _ = send(plain("bob", 3));
+        var _ = send(owning("bob", 3, assigned(send(plain("bob", 3)))));
         List<LogState> partitions = new ArrayList<>(Heartbeats.partitions("orders", 2));
         int index = kept.iterator().next().index();
         partitions.set(

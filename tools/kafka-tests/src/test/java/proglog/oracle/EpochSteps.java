@@ -1,5 +1,7 @@
 package proglog.oracle;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +56,7 @@ final class EpochSteps {
     private final Dice dice;
     private final String group;
     private final Map<String, Member> members = new HashMap<>(); // also former ones, by name
+    private final Set<String> rejected = new HashSet<>(); // their epochs may be stale
     private String state = "";
     private int processes;
 
@@ -131,12 +134,15 @@ final class EpochSteps {
     }
 
     private ConsumerGroupHeartbeatResponseData play(ConsumerGroupHeartbeatRequestData request) {
-        String[] ignored =
-                story.differences.include("heartbeats")
-                        ? new String[] {"heartbeatIntervalMs"}
-                        : new String[0];
+        List<String> ignored = new ArrayList<>();
+        if (story.differences.include("heartbeats")) {
+            ignored.add("heartbeatIntervalMs");
+        }
+        if (request.topicPartitions() == null && story.differences.include("lost responses")) {
+            ignored.add("assignment");
+        }
         return (ConsumerGroupHeartbeatResponseData)
-                story.play(request, story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT), "", ignored);
+                story.play(request, story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT), "", ignored.toArray(String[]::new));
     }
 
     private Member newcomer(String name) {
@@ -166,8 +172,10 @@ final class EpochSteps {
 
     private void hear(String name, Member member, ConsumerGroupHeartbeatResponseData response) {
         if (response.errorCode() != 0) {
+            rejected.add(member.id);
             return;
         }
+        rejected.remove(member.id);
         List<TopicPartitions> told =
                 response.assignment() == null
                         ? member.told
@@ -199,7 +207,8 @@ final class EpochSteps {
                         dice.oneIn(8) ? subscription() : before.topics,
                         before.told,
                         dice.oneIn(4) ? before.owned : before.told);
-        switch (dice.below(8)) {
+        boolean differs = rejected.contains(member.id) && story.differences.include("lost responses");
+        switch (differs ? 2 + dice.below(6) : dice.below(8)) {
             case 0 -> play(full(member).setMemberEpoch(member.epoch + 1));
             case 1 -> hear(name, before, play(plain(before)));
             case 2 -> {
