@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.function.UnaryOperator;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -85,7 +86,7 @@ final class EpochGroup {
                 heartbeat.epoch() == Heartbeat.JOINS
                         ? join(heartbeat, topics, room, now)
                         : resume(heartbeat, topics, room);
-        heartbeat.matches().ifPresent(found -> member.searched = Optional.of(found.search()));
+        heartbeat.matches().forEach((id, found) -> find(id).ifPresent(one -> match(one, found, room)));
         epoch = target.update(epoch, members.values(), topics, room);
         member.heard = now;
         heartbeat.owned().ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
@@ -107,7 +108,7 @@ final class EpochGroup {
             throw Errors.FENCED_MEMBER_EPOCH.exception(
                     "a partition was recovered; the member must return to its committed offsets");
         }
-        update(member, admitted(heartbeat, Optional.of(member), room));
+        update(member, admitted(heartbeat::update, Optional.of(member), room));
         return member;
     }
 
@@ -122,7 +123,7 @@ final class EpochGroup {
                                     + " or wait %s s for the session of a crashed one to end")
                             .formatted(heartbeat.asked().instanceId(), SESSION_MILLIS / 1000));
         }
-        RosterMember profile = admitted(heartbeat, former, room);
+        RosterMember profile = admitted(heartbeat::update, former, room);
         EpochMember member =
                 former.orElseGet(
                         () -> new EpochMember(RosterMember.newBuilder().setId(id).build(), now));
@@ -151,10 +152,20 @@ final class EpochGroup {
         add(member);
     }
 
+    private void match(EpochMember member, Patterns.Matches found, LongConsumer room) {
+        if (found.search().pattern().equals(member.profile.getPattern())) {
+            UnaryOperator<RosterMember> matched =
+                    before -> before.toBuilder().clearMatched().addAllMatched(found.topics()).build();
+            update(member, admitted(matched, Optional.of(member), room));
+            member.searched = Optional.of(found.search());
+            member.caller = found.caller();
+        }
+    }
+
     private static RosterMember admitted(
-            Heartbeat heartbeat, Optional<EpochMember> former, LongConsumer room) {
+            UnaryOperator<RosterMember> change, Optional<EpochMember> former, LongConsumer room) {
         Optional<RosterMember> before = former.map(member -> member.profile);
-        RosterMember after = heartbeat.update(before.orElse(RosterMember.getDefaultInstance()));
+        RosterMember after = change.apply(before.orElse(RosterMember.getDefaultInstance()));
         long growth = EpochMember.bytes(after) - before.map(EpochMember::bytes).orElse(0L);
         if (growth > 0) {
             room.accept(growth);

@@ -29,7 +29,8 @@ final class EpochMember {
     boolean knowsAssignment; // the client has acknowledged it to this coordinator
     long heard;
     long revokingSince;
-    Optional<Heartbeat.Search> searched = Optional.empty();
+    Optional<Patterns.Search> searched = Optional.empty();
+    Optional<Caller> caller = Optional.empty(); // of that search
 
     EpochMember(RosterMember stored, long now) {
         profile =
@@ -62,6 +63,10 @@ final class EpochMember {
 
     String id() {
         return profile.getId();
+    }
+
+    boolean hasSearched(Patterns.Search search) {
+        return searched.equals(Optional.of(search));
     }
 
     RosterMember stored() {

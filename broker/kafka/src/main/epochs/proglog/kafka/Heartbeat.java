@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,12 +15,13 @@ import proglog.security.LogText;
 /// A member's request to an [EpochGroup]. After its first one, a member sends only the fields that
 /// have changed, and the others are null.
 ///
-/// @param matches what the member's pattern matches, if that may have changed
+/// @param matches what the patterns of the group match, by the ids of the members for which that
+///   may have changed
 record Heartbeat(
         ConsumerGroupHeartbeatRequestData asked,
         String clientId,
         String host,
-        Optional<Matches> matches) {
+        Map<String, Patterns.Matches> matches) {
 
     /// The member epochs with a meaning of their own.
     static final int JOINS = 0;
@@ -28,14 +30,6 @@ record Heartbeat(
 
     /// A static member leaves, and keeps its partitions for its next process.
     static final int RESTARTS = -2;
-
-    /// Everything on which the topics of a pattern depend.
-    ///
-    /// @param rules the generation of the ACL
-    record Search(String pattern, TopicLayout topics, long rules) {}
-
-    /// @param topics the names that `search` has found, and that the member may see
-    record Matches(Search search, List<String> topics) {}
 
     /// Rejects a request that is wrong in any state of its group.
     static void validate(ConsumerGroupHeartbeatRequestData asked) {
@@ -111,6 +105,9 @@ record Heartbeat(
     RosterMember update(RosterMember before) {
         RosterMember.Builder after =
                 before.toBuilder().setId(memberId()).setClientId(clientId).setHost(host);
+        if (epoch() == JOINS) { // a static member's former process may have had other topics
+            after.clearTopics().clearPattern();
+        }
         Optional.ofNullable(asked.instanceId()).ifPresent(after::setInstanceId);
         Optional.ofNullable(asked.rackId()).ifPresent(after::setRack);
         Optional.ofNullable(asked.serverAssignor()).ifPresent(after::setAssignor);
@@ -123,11 +120,12 @@ record Heartbeat(
                             asked.subscribedTopicNames().stream().distinct().sorted().toList());
         }
         after.setPattern(
-                Objects.requireNonNullElse(asked.subscribedTopicRegex(), before.getPattern()));
+                Objects.requireNonNullElse(asked.subscribedTopicRegex(), after.getPattern()));
         if (!after.getPattern().equals(before.getPattern())) {
             after.clearMatched();
         }
-        matches.filter(found -> found.search().pattern().equals(after.getPattern()))
+        Optional.ofNullable(matches.get(memberId()))
+                .filter(found -> found.search().pattern().equals(after.getPattern()))
                 .ifPresent(found -> after.clearMatched().addAllMatched(found.topics()));
         return after.build();
     }

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.function.LongConsumer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Collection;
@@ -34,6 +35,7 @@ import proglog.security.LogText;
 record EpochGroupsApi(Topics topics, Coordinator coordinator) {
 
     private static final byte CONSUMER_MEMBER = 1; // a classic member has the type 0
+    private static final int MATCHING_ATTEMPTS = 3;
 
     private record Outcome(EpochGroup group, ConsumerGroupHeartbeatResponseData response) {}
 
@@ -46,13 +48,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
                     admit(asked, version, caller);
-                    response.set(
-                            serve(
-                                    new Heartbeat(
-                                            asked,
-                                            GroupsApi.shortened(clientId),
-                                            GroupsApi.host(caller),
-                                            matches(asked, caller))));
+                    response.set(serve(asked, GroupsApi.shortened(clientId), caller));
                 });
         return Objects.requireNonNull(response.get())
                 .setErrorCode(error.error().code())
@@ -85,58 +81,40 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
         }
     }
 
-    // Matching may take long, so it runs outside the lock, and only if its result may have changed.
-    private Optional<Heartbeat.Matches> matches(
-            ConsumerGroupHeartbeatRequestData asked, Caller caller) {
-        long rules = caller.rules().map(Authorizer::generation).orElse(0L);
-        return coordinator
-                .with(led -> search(led, asked, rules))
-                .map(search -> {
-                    ClientPattern pattern = ClientPattern.compile(search.pattern());
-                    return new Heartbeat.Matches(
-                            search,
-                            search.topics().byName().keySet().stream()
-                                    .filter(pattern::matches)
-                                    .filter(caller::sees)
-                                    .sorted()
-                                    .toList());
-                });
+    // A topic that is created during the matching would go only to those who subscribe by name.
+    private ConsumerGroupHeartbeatResponseData serve(
+            ConsumerGroupHeartbeatRequestData asked, String clientId, Caller caller) {
+        String name = asked.groupId();
+        for (int attempt = 1; ; attempt++) {
+            Patterns patterns =
+                    coordinator.with(
+                            led -> new Patterns(led.findEpochGroup(name), asked, caller, led.topics()));
+            var heartbeat = new Heartbeat(asked, clientId, GroupsApi.host(caller), patterns.match());
+            boolean mayRetry = attempt < MATCHING_ATTEMPTS;
+            Optional<Outcome> outcome =
+                    coordinator.with(led ->
+                            mayRetry && patterns.areStale(led.topics())
+                                    ? Optional.empty()
+                                    : Optional.of(serve(led, heartbeat)));
+            if (outcome.isPresent()) {
+                awaitStored(coordinator, name, outcome.get().group(), asked.memberId());
+                return outcome.get().response();
+            }
+        }
     }
 
-    private static Optional<Heartbeat.Search> search(
-            Coordinator.Term led, ConsumerGroupHeartbeatRequestData asked, long rules) {
-        Optional<EpochMember> member =
-                led.findEpochGroup(asked.groupId()).flatMap(group -> group.find(asked.memberId()));
-        Optional<String> known = member.map(one -> one.profile.getPattern());
-        return Optional.ofNullable(asked.subscribedTopicRegex())
-                .or(() -> known)
-                .filter(pattern -> !pattern.isEmpty() && asked.memberEpoch() >= Heartbeat.JOINS)
-                .map(pattern -> new Heartbeat.Search(pattern, led.topics(), rules))
-                .filter(search ->
-                        !known.equals(Optional.of(search.pattern()))
-                                || !member.flatMap(one -> one.searched)
-                                        .equals(Optional.of(search)));
-    }
-
-    private ConsumerGroupHeartbeatResponseData serve(Heartbeat heartbeat) {
+    private static Outcome serve(Coordinator.Term led, Heartbeat heartbeat) {
         String name = heartbeat.asked().groupId();
-        Outcome outcome =
-                coordinator.with(led -> {
-                    EpochGroup group = group(led, name, heartbeat.epoch());
-                    boolean isMember =
-                            group.find(heartbeat.memberId())
-                                    .or(() -> group.ofInstance(heartbeat.asked().instanceId()))
-                                    .isPresent();
-                    return new Outcome(
-                            group,
-                            group.heartbeat(
-                                    heartbeat,
-                                    led.topics(),
-                                    bytes -> led.requireRoom(name, bytes, isMember),
-                                    led.now()));
-                });
-        awaitStored(coordinator, name, outcome.group(), heartbeat.memberId());
-        return outcome.response();
+        EpochGroup group = group(led, name, heartbeat.epoch());
+        LongConsumer room = room(led, name, group, heartbeat.memberId(), heartbeat.asked().instanceId());
+        return new Outcome(group, group.heartbeat(heartbeat, led.topics(), room, led.now()));
+    }
+
+    /// Throws unless `group` may grow by so many bytes at the request of the member `id`.
+    static LongConsumer room(
+            Coordinator.Term led, String name, EpochGroup group, String id, @Nullable String instance) {
+        boolean isMember = group.find(id).or(() -> group.ofInstance(instance)).isPresent();
+        return bytes -> led.requireRoom(name, bytes, isMember);
     }
 
     // Clients take GROUP_ID_NOT_FOUND as fatal. So a member whose group has expired, or was lost in

@@ -46,7 +46,7 @@ final class Heartbeats {
     }
 
     static Heartbeat of(ConsumerGroupHeartbeatRequestData asked) {
-        return new Heartbeat(asked, "client", "/host", Optional.empty());
+        return new Heartbeat(asked, "client", "/host", Map.of());
     }
 
     /// The partitions in `response`, which must have an assignment.
