@@ -1,5 +1,11 @@
 package proglog.kafka;
 
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.requests.ListConfigResourcesRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +29,7 @@ import proglog.named.Topics;
 import proglog.named.v1.LogState;
 import proglog.named.v1.RuleEntry.Operation;
 
-/// Shows and changes a [TopicConfig], and shows the [BrokerConfig]. Thread-safe.
+/// Shows and changes a [TopicConfig] or a [GroupConfig], and shows the [BrokerConfig]. Thread-safe.
 ///
 /// @param autoCreated the partitions of a topic that is created on first use, or 0
 record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
@@ -63,6 +69,10 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         List<String> wanted = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
         if (asked.resourceType() == GROUP) {
             caller.requireOnGroup(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
+            new GroupConfig(topics, asked.resourceName())
+                    .describe(withSynonyms).stream()
+                            .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
+                            .forEach(result.configs()::add);
         } else if (asked.resourceType() != TOPIC) {
             caller.requireToSeeClusterSettings();
         }
@@ -81,7 +91,39 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         KafkaErrors.requireCurrent(topics);
         topics.settings(KafkaErrors.partitions(topics, asked.resourceName()).getFirst()).stream()
                 .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
-                .forEach(one -> result.configs().add(TopicConfig.described(one, withSynonyms)));
+                .forEach(one -> result.configs().add(TopicConfig.described(one, ConfigSource.TOPIC_CONFIG, withSynonyms)));
+    }
+
+    /// Lists the topics, the brokers, and the groups that have settings.
+    ListConfigResourcesResponseData list(ListConfigResourcesRequest request, Caller caller) {
+        caller.requireToSeeClusterSettings();
+        List<Byte> asked = request.data().resourceTypes();
+        if (!request.supportedResourceTypes().containsAll(asked)) {
+            throw Errors.UNSUPPORTED_VERSION.exception("a type of resource is unknown");
+        }
+        // The request has no error that a client would retry, so a node responds with what it knows.
+        var _ = KafkaErrors.ofTopic(() -> KafkaErrors.requireCurrent(topics));
+        var response = new ListConfigResourcesResponseData();
+        for (byte type : asked.isEmpty() ? request.supportedResourceTypes() : Set.copyOf(asked)) {
+            names(type)
+                    .sorted()
+                    .map(name ->
+                            new ListConfigResourcesResponseData.ConfigResource()
+                                    .setResourceType(type)
+                                    .setResourceName(name))
+                    .forEach(response.configResources()::add);
+        }
+        return response;
+    }
+
+    private Stream<String> names(byte type) {
+        return switch (ConfigResource.Type.forId(type)) {
+            case TOPIC -> topics.all().keySet().stream();
+            case GROUP -> topics.catalogue().getRegistry().getGroupsMap().keySet().stream();
+            case BROKER, BROKER_LOGGER ->
+                    topics.brokers().stream().map(broker -> String.valueOf(broker.id()));
+            case CLIENT_METRICS, UNKNOWN -> Stream.empty();
+        };
     }
 
     /// The older request, after which what it does not name has its default.
@@ -162,7 +204,10 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             repeats.requireOnce(resource);
             if (resource.type() == GROUP) {
                 caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
-            } else if (resource.type() != TOPIC) {
+                new GroupConfig(topics, resource.name()).change(change, onlyChecks);
+                return;
+            }
+            if (resource.type() != TOPIC) {
                 caller.requireToConfigureCluster();
             }
             if (resource.type() == BROKER) {
@@ -171,7 +216,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             }
             if (resource.type() != TOPIC || resource.name().isEmpty()) { // or the defaults of all
                 throw Errors.INVALID_REQUEST.exception(
-                        "only the settings of a topic can be changed");
+                        "only the settings of a topic or a group can be changed");
             }
             TopicsApi.requireName(resource.name());
             LogState first =

@@ -50,36 +50,38 @@ final class TopicConfig {
         return new CreatableTopicConfigs()
                 .setName(setting.name())
                 .setValue(sent.getOrDefault(setting.name(), setting.value()))
-                .setConfigSource(source(setting.isChosen()));
+                .setConfigSource(source(setting, ConfigSource.TOPIC_CONFIG));
     }
 
-    static DescribeConfigsResourceResult described(TopicSetting setting, boolean withSynonyms) {
+    /// @param chosen the source to show if the setting was chosen
+    static DescribeConfigsResourceResult described(
+            TopicSetting setting, ConfigSource chosen, boolean withSynonyms) {
         var result =
                 new DescribeConfigsResourceResult()
                         .setName(setting.name())
                         .setValue(setting.value())
                         .setConfigType(ConfigType.valueOf(setting.type()).id())
-                        .setConfigSource(source(setting.isChosen()));
+                        .setConfigSource(source(setting, chosen));
         if (withSynonyms) {
             if (setting.isChosen()) {
-                result.synonyms().add(synonym(setting.name(), setting.value(), true));
+                result.synonyms().add(synonym(setting.name(), setting.value(), chosen));
             }
             if (BrokerConfig.hasDefaultOf(setting)) {
-                result.synonyms().add(synonym(setting.brokerName(), setting.defaultValue(), false));
+                result.synonyms().add(synonym(setting.brokerName(), setting.defaultValue(), ConfigSource.DEFAULT_CONFIG));
             }
         }
         return result;
     }
 
-    private static DescribeConfigsSynonym synonym(String name, String value, boolean isChosen) {
+    private static DescribeConfigsSynonym synonym(String name, String value, ConfigSource source) {
         return new DescribeConfigsSynonym()
                 .setName(name)
                 .setValue(value)
-                .setSource(source(isChosen));
+                .setSource(source.id());
     }
 
-    private static byte source(boolean isChosen) {
-        return (isChosen ? ConfigSource.TOPIC_CONFIG : ConfigSource.DEFAULT_CONFIG).id();
+    private static byte source(TopicSetting setting, ConfigSource chosen) {
+        return (setting.isChosen() ? chosen : ConfigSource.DEFAULT_CONFIG).id();
     }
 
     /// The settings of a new topic. Of two values for one name, the last counts.
@@ -120,7 +122,7 @@ final class TopicConfig {
                 .findAny()
                 .orElseThrow(() ->
                         Errors.INVALID_CONFIG.exception(
-                                "a topic has no setting '%s'".formatted(LogText.of(name))));
+                                "there is no setting '%s'".formatted(LogText.of(name))));
     }
 
     private static String editedList(

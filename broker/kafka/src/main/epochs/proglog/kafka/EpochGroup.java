@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import proglog.named.v1.GroupEntry;
 import java.util.function.UnaryOperator;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,13 +31,7 @@ import proglog.named.v1.RosterMember;
 /// Any response may be lost, so an assignment is repeated until its member has acknowledged it.
 final class EpochGroup {
 
-    /// Kafka's default of `group.consumer.session.timeout.ms`.
-    static final int SESSION_MILLIS = 45_000;
-
-    /// A member learns of a change only at its next heartbeat.
-    static final int HEARTBEAT_MILLIS = 1000;
-
-    /// The interval for a member that waits for a partition.
+    /// The heartbeat interval of a member that waits for a partition, unless its group has chosen one.
     static final int WAITING_MILLIS = 250;
 
     private final String name;
@@ -45,7 +40,9 @@ final class EpochGroup {
     private final Handover handover;
     private final Set<String> unstored = new HashSet<>(); // the ids of changed and removed members
     private final Set<String> storing = new HashSet<>();
+    private GroupEntry settings = GroupEntry.getDefaultInstance();
     private int epoch;
+    private long assignedAt = Long.MIN_VALUE; // when the target last changed
     private long memberBytes;
 
     /// Loads a `stored` group. Its members have one session timeout to find this coordinator.
@@ -87,16 +84,38 @@ final class EpochGroup {
                         ? join(heartbeat, topics, room, now)
                         : resume(heartbeat, topics, room);
         heartbeat.matches().forEach((id, found) -> find(id).ifPresent(one -> match(one, found, room)));
-        epoch = target.update(epoch, members.values(), topics, room);
-        member.heard = now;
+        hear(member, topics, room, now);
         heartbeat.owned().ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
         handover.move(member, heartbeat.epoch(), heartbeat.owned(), topics, now);
         if (!member.knowsAssignment || heartbeat.isFull()) {
             response.setAssignment(assignment(member));
         }
         boolean waits = handover.state(member) == MemberState.UNRELEASED_PARTITIONS;
+        GroupSetting interval = GroupSetting.HEARTBEAT_INTERVAL;
         return response.setMemberEpoch(member.epoch)
-                .setHeartbeatIntervalMs(waits ? WAITING_MILLIS : HEARTBEAT_MILLIS);
+                .setHeartbeatIntervalMs(
+                        interval.chosen(settings).orElse(waits ? WAITING_MILLIS : interval.usual));
+    }
+
+    /// Notes that `member` is alive, and computes a new target if one is due. The assignment
+    /// interval never delays a target that takes a topic from `member`, which may not see it.
+    void hear(EpochMember member, TopicLayout topics, LongConsumer room, long now) {
+        if (now >= assignedAt + GroupSetting.ASSIGNMENT_INTERVAL.of(settings)
+                || !target.fits(member, topics)) {
+            int before = target.epoch();
+            epoch = target.update(epoch, members.values(), topics, room);
+            assignedAt = target.epoch() == before ? assignedAt : now;
+        }
+        member.heard = now;
+    }
+
+    /// Takes note of the group's present `settings`.
+    void configure(GroupEntry settings) {
+        this.settings = settings;
+    }
+
+    int sessionMillis() {
+        return GroupSetting.SESSION_TIMEOUT.of(settings);
     }
 
     // Not every client detects truncation, so a member that was reading a partition when it was
@@ -121,7 +140,7 @@ final class EpochGroup {
             throw Errors.UNRELEASED_INSTANCE_ID.exception(
                     ("another consumer has the group.instance.id '%s'; give each consumer its own,"
                                     + " or wait %s s for the session of a crashed one to end")
-                            .formatted(heartbeat.asked().instanceId(), SESSION_MILLIS / 1000));
+                            .formatted(heartbeat.asked().instanceId(), sessionMillis() / 1000));
         }
         RosterMember profile = admitted(heartbeat::update, former, room);
         EpochMember member =
@@ -137,6 +156,7 @@ final class EpochGroup {
             member.revoke(_ -> true, now);
             handover.release(member);
             epoch++;
+            assignedAt = Long.MIN_VALUE;
         }
         update(member, profile);
         return member;
@@ -221,8 +241,9 @@ final class EpochGroup {
 
     /// Removes the members that have timed out, and returns them.
     List<EpochMember> tick(long now) {
+        int session = sessionMillis();
         List<EpochMember> late =
-                members.values().stream().filter(member -> member.hasTimedOut(now)).toList();
+                members.values().stream().filter(member -> member.hasTimedOut(session, now)).toList();
         late.forEach(this::remove);
         return late;
     }

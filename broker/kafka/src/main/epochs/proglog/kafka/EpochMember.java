@@ -123,8 +123,8 @@ final class EpochMember {
     }
 
     /// Whether its session has ended, or it has kept a partition beyond its rebalance timeout.
-    boolean hasTimedOut(long now) {
-        return now - heard >= EpochGroup.SESSION_MILLIS
+    boolean hasTimedOut(int sessionMillis, long now) {
+        return now - heard >= sessionMillis
                 || (!revoking.isEmpty() && now - revokingSince >= profile.getRebalanceMillis());
     }
 }

@@ -91,6 +91,13 @@ final class Target {
         return subscribers;
     }
 
+    /// Whether `member` still subscribes to all partitions that it is to have.
+    boolean fits(EpochMember member, TopicLayout topics) {
+        Set<String> subscribed = EpochMember.topics(member.profile);
+        return of(member.id()).stream()
+                .allMatch(key -> subscribed.contains(topics.names().get(key.topic())));
+    }
+
     /// Makes the next [#update] compute the target.
     void doubt() {
         basis = Optional.empty();

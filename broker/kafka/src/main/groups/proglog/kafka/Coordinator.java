@@ -248,6 +248,11 @@ final class Coordinator implements AutoCloseable {
             return known.topics();
         }
 
+        /// Gives `group` the settings of the group `name`.
+        void configure(String name, EpochGroup group) {
+            group.configure(known.settings(name));
+        }
+
         /// Stores `change` after all earlier ones.
         CompletableFuture<?> change(Group.Builder change) {
             CompletableFuture<?> done =
@@ -264,6 +269,7 @@ final class Coordinator implements AutoCloseable {
         private void tick() {
             changing.values().removeIf(CompletableFuture::isDone);
             deleting.values().removeIf(CompletableFuture::isDone);
+            epochGroups.inUse().forEach(this::configure);
             epochGroups.tick(now);
             groups.forEach((name, group) -> {
                 group.tick(now);

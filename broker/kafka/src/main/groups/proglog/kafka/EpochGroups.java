@@ -107,7 +107,7 @@ final class EpochGroups {
                         VisibleText.line(late.id()),
                         late.profile.getHost(),
                         VisibleText.line(name),
-                        now - late.heard >= EpochGroup.SESSION_MILLIS
+                        now - late.heard >= group.sessionMillis()
                                 ? "its session has timed out"
                                 : "it has not given up its partitions within"
                                         + " max.poll.interval.ms");

@@ -106,6 +106,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
     private static Outcome serve(Coordinator.Term led, Heartbeat heartbeat) {
         String name = heartbeat.asked().groupId();
         EpochGroup group = group(led, name, heartbeat.epoch());
+        led.configure(name, group);
         LongConsumer room = room(led, name, group, heartbeat.memberId(), heartbeat.asked().instanceId());
         return new Outcome(group, group.heartbeat(heartbeat, led.topics(), room, led.now()));
     }

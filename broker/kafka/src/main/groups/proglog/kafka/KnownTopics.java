@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import proglog.named.v1.GroupEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import proglog.named.Topics;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 
-/// The topics and their recoveries as the [Coordinator] has last seen them. Its lock guards this.
+/// The topics, their recoveries and the settings of groups as the [Coordinator] has last seen them. Its lock guards this.
 final class KnownTopics {
 
     private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);
@@ -30,6 +31,13 @@ final class KnownTopics {
     /// The epochs of the partitions that were ever recovered, by their ids.
     Map<Long, Integer> epochs() {
         return epochs;
+    }
+
+    /// The settings of the group `name`.
+    GroupEntry settings(String name) {
+        return catalogue
+                .map(all -> all.getRegistry().getGroupsMap().get(name))
+                .orElse(GroupEntry.getDefaultInstance());
     }
 
     /// Takes note of `latest`. Not every client detects truncation, so the members of `groups` that

@@ -1,5 +1,7 @@
 package proglog.kafka;
 
+import org.apache.kafka.common.requests.ListConfigResourcesRequest;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.util.Set;
@@ -79,6 +81,7 @@ final class Apis {
                     ApiKeys.DESCRIBE_GROUPS,
                     ApiKeys.CONSUMER_GROUP_DESCRIBE,
                     ApiKeys.OFFSET_FETCH,
+                    ApiKeys.LIST_CONFIG_RESOURCES,
                     ApiKeys.DESCRIBE_CONFIGS);
 
     private final MemoryPool responses = new MemoryPool(Limits.BUDGET_BYTES);
@@ -330,6 +333,8 @@ final class Apis {
             case CreatePartitionsRequestData asked -> topics.grow(asked, caller);
             case DeleteTopicsRequestData asked -> topics.delete(asked, caller);
             case DescribeConfigsRequestData asked -> configs.describe(asked, caller);
+            case ListConfigResourcesRequestData _ ->
+                    configs.list((ListConfigResourcesRequest) body, caller);
             case AlterConfigsRequestData asked -> configs.replace(asked, caller);
             case IncrementalAlterConfigsRequestData asked -> configs.alter(asked, caller);
             default -> admin.response(body, caller, arrival);

@@ -70,6 +70,7 @@ enum ServedVersions {
                             Map.entry(ApiKeys.CREATE_PARTITIONS, 3),
                             Map.entry(ApiKeys.DELETE_TOPICS, 6),
                             Map.entry(ApiKeys.DESCRIBE_CONFIGS, 4),
+                            Map.entry(ApiKeys.LIST_CONFIG_RESOURCES, 1),
                             Map.entry(ApiKeys.ALTER_CONFIGS, 2),
                             Map.entry(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1)));
 

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import proglog.named.v1.GroupEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -130,8 +131,8 @@ final class EpochGroupSimulationTest {
             now += millis;
             for (Consumer one : consumers) {
                 Optional<EpochMember> member = group().find(one.id);
-                if (now - one.heard >= EpochGroup.SESSION_MILLIS
-                        || member.filter(known -> known.hasTimedOut(now)).isPresent()) {
+                if (now - one.heard >= group().sessionMillis()
+                        || member.filter(known -> known.hasTimedOut(group().sessionMillis(), now)).isPresent()) {
                     fence(one);
                 }
             }
@@ -187,6 +188,10 @@ final class EpochGroupSimulationTest {
         private Optional<ConsumerGroupHeartbeatResponseData> call(
                 Consumer one, ConsumerGroupHeartbeatRequestData request, boolean mayFail) {
             EpochGroup group = group();
+            group.configure(
+                    GroupEntry.newBuilder()
+                            .putSettings("consumer.assignment.interval.ms", seed % 3 == 0 ? "4000" : "0")
+                            .build());
             Heartbeat heartbeat = Heartbeats.of(request.setInstanceId(one.instance.orElse(null)));
             var response = group.heartbeat(heartbeat, topics, _ -> {}, now);
             while (groups.pending(Heartbeats.GROUP, group, one.id).isPresent()) {

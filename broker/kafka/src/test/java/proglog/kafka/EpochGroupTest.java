@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import proglog.named.v1.GroupEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.kafka.Heartbeats.assigned;
 import static proglog.kafka.Heartbeats.join;
@@ -148,10 +149,46 @@ final class EpochGroupTest {
         now = 7;
         var _ = send(plain("ann", 2));
 
-        assertThat(group.tick(now + EpochGroup.SESSION_MILLIS - 1)).isEmpty();
-        assertThat(group.tick(now + EpochGroup.SESSION_MILLIS)).hasSize(1);
+        assertThat(group.tick(now + 45_000 - 1)).isEmpty();
+        assertThat(group.tick(now + 45_000)).hasSize(1);
         assertThat(group.state()).isEqualTo("Empty");
         assertThat(group.bytes()).isZero();
+    }
+
+    private void configure(String name, int millis) {
+        group.configure(GroupEntry.newBuilder().putSettings(name, String.valueOf(millis)).build());
+    }
+
+    @Test
+    void usesTheSessionTimeoutOfItsSettings() {
+        configure("consumer.session.timeout.ms", 60_000);
+
+        assertThat(group.tick(59_999)).isEmpty();
+        assertThat(group.tick(60_000)).hasSize(1);
+    }
+
+    @Test
+    void aChosenHeartbeatIntervalAlsoHoldsForAMemberThatWaits() {
+        assertThat(send(plain("ann", 2)).heartbeatIntervalMs()).isEqualTo(1000);
+
+        configure("consumer.heartbeat.interval.ms", 7000);
+
+        assertThat(send(plain("ann", 2)).heartbeatIntervalMs()).isEqualTo(7000);
+        assertThat(send(join("bob", "orders")).heartbeatIntervalMs()).isEqualTo(7000);
+    }
+
+    @Test
+    void theAssignmentIntervalDelaysATargetUnlessAMemberDropsATopic() {
+        configure("consumer.assignment.interval.ms", 3000);
+        now = 2999;
+        assertThat(beginRebalance()).isEqualTo(both);
+        assertThat(group.state()).isEqualTo("Assigning");
+
+        now = 3000;
+        assertThat(assigned(send(plain("ann", 2)))).hasSize(1);
+
+        var _ = send(plain("ann", 2).setSubscribedTopicNames(List.of()));
+        assertThat(group.target().of("bob")).isEqualTo(both);
     }
 
     @Test

@@ -33,6 +33,9 @@ final class ClusterFormat {
     /// A partition evicts idempotent producers by a command.
     static final int EVICTIONS = DENIALS;
 
+    /// The registry holds the settings of groups.
+    static final int GROUP_SETTINGS = DENIALS;
+
     /// The newest format that this node reads.
     static final int OWN = DENIALS;
 

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import proglog.named.v1.GroupEntry;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -32,6 +33,11 @@ final class RegistryChanges {
                 after.getUsersMap(),
                 put::putUsers,
                 name -> delete.putUsers(name, UserEntry.getDefaultInstance()));
+        compare(
+                before.getGroupsMap(),
+                after.getGroupsMap(),
+                put::putGroups,
+                name -> delete.putGroups(name, GroupEntry.getDefaultInstance()));
         put.addAllRules(rulesOnlyIn(after, before));
         delete.addAllRules(rulesOnlyIn(before, after));
         if (!after.getSecret().equals(before.getSecret())) {
@@ -81,6 +87,7 @@ final class RegistryChanges {
                         .addAllRules(rulesOnlyIn(before, change.getDelete()));
         change.getDelete().getNodesMap().keySet().forEach(after::removeNodes);
         change.getDelete().getUsersMap().keySet().forEach(after::removeUsers);
+        change.getDelete().getGroupsMap().keySet().forEach(after::removeGroups);
         return after.mergeFrom(change.getPut()).setRevision(index).build();
     }
 }

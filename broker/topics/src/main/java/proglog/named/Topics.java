@@ -340,6 +340,13 @@ public final class Topics {
                 .use(ClusterFormat.EPOCH_GROUPS, "groups with group.protocol=consumer", deadline);
     }
 
+    /// Lets `change`, which must be idempotent, edit the chosen settings of a consumer group
+    /// atomically. The registry of the [#catalogue] has them.
+    public void configureGroup(
+            String group, Consumer<Map<String, String>> change, boolean onlyChecks) {
+        new GroupEntries(node.registry()).configure(group, change, onlyChecks);
+    }
+
     /// The consumer groups, if this node is the group coordinator.
     public Optional<GroupStore> ledGroups() {
         return node.catalogue()
