@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.OptionalLong;
 import proglog.named.v1.GroupEntry;
 import java.util.function.UnaryOperator;
 import java.util.Collection;
@@ -54,6 +55,10 @@ final class EpochGroup {
         target = new Target(Math.max(1, stored.getTargetEpoch()), loaded);
         handover = new Handover(target, unstored::add);
         loaded.forEach(this::add);
+        if (isClassic()) { // it changes protocols, so the store may have it in the other one
+            unstored.addAll(members.keySet());
+            unstored.addAll(stored.getRemovedList());
+        }
     }
 
     private void add(EpochMember member) {
@@ -121,7 +126,7 @@ final class EpochGroup {
     // Not every client detects truncation, so a member that was reading a partition when it was
     // recovered must return to its committed offsets. It owns its partitions until it rejoins.
     private EpochMember resume(Heartbeat heartbeat, TopicLayout topics, LongConsumer room) {
-        EpochMember member = member(heartbeat.memberId(), heartbeat.asked().instanceId());
+        EpochMember member = sender(heartbeat);
         member.requireEpoch(heartbeat);
         if (member.readsLostRecords(topics)) {
             throw Errors.FENCED_MEMBER_EPOCH.exception(
@@ -136,13 +141,36 @@ final class EpochGroup {
         Optional<EpochMember> former =
                 ofInstance(heartbeat.asked().instanceId()).or(() -> find(id));
         if (former.filter(one -> !one.id().equals(id) && one.epoch != Heartbeat.RESTARTS)
+                .filter(one -> !one.isClassic()) // which never says that it restarts
                 .isPresent()) {
             throw Errors.UNRELEASED_INSTANCE_ID.exception(
                     ("another consumer has the group.instance.id '%s'; give each consumer its own,"
                                     + " or wait %s s for the session of a crashed one to end")
                             .formatted(heartbeat.asked().instanceId(), sessionMillis() / 1000));
         }
-        RosterMember profile = admitted(heartbeat::update, former, room);
+        return seat(admitted(heartbeat::update, former, room), former, topics, now);
+    }
+
+    /// Lets a member of the classic protocol join or rejoin, and takes it as far as it can go.
+    ///
+    /// @param reads the partitions that it has not given up
+    EpochMember join(
+            RosterMember profile,
+            Set<PartitionKey> reads,
+            TopicLayout topics,
+            LongConsumer room,
+            long now) {
+        Optional<EpochMember> former =
+                ofInstance(profile.getInstanceId()).or(() -> find(profile.getId()));
+        EpochMember member = seat(admitted(_ -> profile, former, room), former, topics, now);
+        hear(member, topics, room, now);
+        handover.move(member, member.epoch, Optional.of(reads), topics, now);
+        return member;
+    }
+
+    private EpochMember seat(
+            RosterMember profile, Optional<EpochMember> former, TopicLayout topics, long now) {
+        String id = profile.getId();
         EpochMember member =
                 former.orElseGet(
                         () -> new EpochMember(RosterMember.newBuilder().setId(id).build(), now));
@@ -159,6 +187,8 @@ final class EpochGroup {
             assignedAt = Long.MIN_VALUE;
         }
         update(member, profile);
+        member.calledAt = OptionalLong.empty();
+        member.knowsAssignment = false;
         return member;
     }
 
@@ -220,7 +250,7 @@ final class EpochGroup {
     }
 
     private void leave(Heartbeat heartbeat, long now) {
-        EpochMember member = member(heartbeat.memberId(), heartbeat.asked().instanceId());
+        EpochMember member = sender(heartbeat);
         if (heartbeat.epoch() == Heartbeat.LEAVES) {
             remove(member);
             return;
@@ -275,6 +305,12 @@ final class EpochGroup {
         return member;
     }
 
+    private EpochMember sender(Heartbeat heartbeat) {
+        return Optional.of(member(heartbeat.memberId(), heartbeat.asked().instanceId()))
+                .filter(member -> !member.isClassic())
+                .orElseThrow(Errors.UNKNOWN_MEMBER_ID::exception);
+    }
+
     /// Returns the change to store, if there is one. The caller reports the outcome to [#stored]
     /// before it takes the next one. A change has all members that differ from the stored ones, so
     /// the stored group never gives a partition two owners.
@@ -324,6 +360,15 @@ final class EpochGroup {
 
     Target target() {
         return target;
+    }
+
+    Handover handover() {
+        return handover;
+    }
+
+    /// Whether it has members, and all of them use the classic protocol.
+    boolean isClassic() {
+        return !members.isEmpty() && members.values().stream().allMatch(EpochMember::isClassic);
     }
 
     /// The topics to which any member subscribes.

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.OptionalLong;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ final class EpochMember {
     boolean knowsAssignment; // the client has acknowledged it to this coordinator
     long heard;
     long revokingSince;
+    OptionalLong calledAt = OptionalLong.empty(); // when a classic member was told to rejoin
     Optional<Patterns.Search> searched = Optional.empty();
     Optional<Caller> caller = Optional.empty(); // of that search
 
@@ -63,6 +65,11 @@ final class EpochMember {
 
     String id() {
         return profile.getId();
+    }
+
+    /// Whether it uses the classic protocol, while its group changes protocols.
+    boolean isClassic() {
+        return profile.getClassicProtocolsCount() > 0;
     }
 
     boolean hasSearched(Patterns.Search search) {
@@ -122,9 +129,16 @@ final class EpochMember {
         revokingSince = revoking.size() > before ? now : revokingSince;
     }
 
-    /// Whether its session has ended, or it has kept a partition beyond its rebalance timeout.
+    /// Whether its session has ended. A classic member has a session timeout of its own.
+    boolean isSilent(int sessionMillis, long now) {
+        return now - heard >= (isClassic() ? profile.getSessionMillis() : sessionMillis);
+    }
+
+    /// Whether it [#isSilent], or has not done within its rebalance timeout what it was told.
     boolean hasTimedOut(int sessionMillis, long now) {
-        return now - heard >= sessionMillis
-                || (!revoking.isEmpty() && now - revokingSince >= profile.getRebalanceMillis());
+        long told = Math.min(revoking.isEmpty() ? now : revokingSince, calledAt.orElse(now));
+        return isSilent(sessionMillis, now)
+                || ((!revoking.isEmpty() || calledAt.isPresent())
+                        && now - told >= profile.getRebalanceMillis());
     }
 }

@@ -106,7 +106,7 @@ record Heartbeat(
         RosterMember.Builder after =
                 before.toBuilder().setId(memberId()).setClientId(clientId).setHost(host);
         if (epoch() == JOINS) { // a static member's former process may have had other topics
-            after.clearTopics().clearPattern();
+            after.clearTopics().clearPattern().clearClassicProtocols().clearSessionMillis();
         }
         Optional.ofNullable(asked.instanceId()).ifPresent(after::setInstanceId);
         Optional.ofNullable(asked.rackId()).ifPresent(after::setRack);

@@ -37,6 +37,9 @@ record CommitFence(
             return led::logEpoch;
         }
         EpochMember member = found.get().member(memberId, null);
+        if (member.isClassic()) {
+            return requireOwner(member, partitions, Errors.ILLEGAL_GENERATION);
+        }
         if (!hasMemberEpoch) {
             throw Errors.UNSUPPORTED_VERSION.exception(
                     "a member with group.protocol=consumer needs version 9 of OffsetCommit");

@@ -1,5 +1,7 @@
 package proglog.kafka;
 
+import java.util.Collection;
+import java.util.Collections;
 import com.google.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -156,7 +158,8 @@ final class ConsumerGroup {
         return seats.firstEntry().getKey().equals(id);
     }
 
-    private void rebalance(long now) {
+    /// Makes all members join again.
+    void rebalance(long now) {
         if (state == State.COMPLETING) {
             seats.values().forEach(seat -> seat.assign(ByteString.EMPTY));
         }
@@ -344,6 +347,10 @@ final class ConsumerGroup {
     /// Tells all waiting members to find the new coordinator.
     void resign() {
         seats.values().forEach(seat -> seat.refuse(Errors.NOT_COORDINATOR));
+    }
+
+    Collection<Seat> seats() {
+        return Collections.unmodifiableCollection(seats.values());
     }
 
     State state() {

@@ -34,8 +34,8 @@ import proglog.named.v1.LiveGroup;
 /// which they were validated. Raft's applying thread must not take the lock, because a proposal may
 /// wait for that thread.
 ///
-/// Only active groups have a [ConsumerGroup] or an [EpochGroup], and a group changes from one to
-/// the other only while it is empty. An idle group costs its stored bytes but no CPU time, until
+/// Only active groups have a [ConsumerGroup] or an [EpochGroup], and a [Migration] turns one into
+/// the other. An idle group costs its stored bytes but no CPU time, until
 /// [GroupExpiry] deletes it.
 final class Coordinator implements AutoCloseable {
 
@@ -91,7 +91,8 @@ final class Coordinator implements AutoCloseable {
                             .orElseGet(() -> new EpochGroups(store, number, now));
             store.groups()
                     .forEach((name, group) -> {
-                        if (group.getGeneration().getMembersCount() > 0) {
+                        if (group.getGeneration().getMembersCount() > 0
+                                && !epochGroups.inUse().containsKey(name)) {
                             groups.put(name, load(group));
                         }
                     });
@@ -152,9 +153,7 @@ final class Coordinator implements AutoCloseable {
             findEpochGroup(name)
                     .ifPresent(other -> {
                         if (!other.isUnused()) {
-                            throw other.members().isEmpty()
-                                    ? Errors.COORDINATOR_LOAD_IN_PROGRESS.exception()
-                                    : otherProtocol(Errors.INCONSISTENT_GROUP_PROTOCOL, "consumer");
+                            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
                         }
                         epochGroups.forget(name);
                     });
@@ -168,22 +167,36 @@ final class Coordinator implements AutoCloseable {
                     : epochGroups.find(name, isStored(name), now);
         }
 
-        /// Returns such a group, and creates it if there is none.
+        /// Returns such a group, and creates it if there is none. No classic group may have members.
         EpochGroup openEpochGroup(String name) {
             return findEpochGroup(name)
                     .orElseGet(() -> {
                         if (hasMembers(name)) {
-                            throw otherProtocol(Errors.GROUP_ID_NOT_FOUND, "classic");
+                            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
                         }
                         groups.remove(name);
                         return epochGroups.create(name, now);
                     });
         }
 
-        private static ApiException otherProtocol(Errors error, String present) {
-            return error.exception(
-                    "the group has members with group.protocol=%s; stop them all before you change the protocol"
-                            .formatted(present));
+        /// Puts `upgraded` in the place of the classic group `name`, whose waiting members rejoin.
+        void upgrade(String name, EpochGroup upgraded) {
+            open(name).seats().forEach(seat -> seat.refuse(Errors.REBALANCE_IN_PROGRESS));
+            groups.remove(name);
+            var _ = epochGroups.add(name, upgraded);
+        }
+
+        // The group needs a rebalance to get a leader. The store keeps the member epochs until that
+        // has ended, so a new coordinator would begin it again.
+        private void downgrade(String name, EpochGroup group) {
+            new Migration(topics())
+                    .downgraded(group)
+                    .ifPresent(generation -> {
+                        epochGroups.forget(name);
+                        Generation last = generation.putAllLogEpochs(known.epochs()).build();
+                        groups.put(name, new ConsumerGroup(last, known::epochs, now));
+                        open(name).rebalance(now);
+                    });
         }
 
         /// Whether there is a group `name` with members, in either protocol.
@@ -271,6 +284,7 @@ final class Coordinator implements AutoCloseable {
             deleting.values().removeIf(CompletableFuture::isDone);
             epochGroups.inUse().forEach(this::configure);
             epochGroups.tick(now);
+            epochGroups.classic().forEach(this::downgrade);
             groups.forEach((name, group) -> {
                 group.tick(now);
                 var _ = save(name, group);

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.stream.Collectors;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,6 +47,13 @@ final class EpochGroups {
         return Collections.unmodifiableMap(groups);
     }
 
+    /// A copy of those that have only classic members.
+    Map<String, EpochGroup> classic() {
+        return groups.entrySet().stream()
+                .filter(one -> one.getValue().isClassic())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
     /// The group `name`, if it is in use, or if it `isStored` with this protocol.
     Optional<EpochGroup> find(String name, boolean isStored, long now) {
         if (!groups.containsKey(name) && isStored) {
@@ -55,7 +63,10 @@ final class EpochGroups {
     }
 
     EpochGroup create(String name, long now) {
-        EpochGroup group = new EpochGroup(Roster.newBuilder().setName(name).build(), now);
+        return add(name, new EpochGroup(Roster.newBuilder().setName(name).build(), now));
+    }
+
+    EpochGroup add(String name, EpochGroup group) {
         groups.put(name, group);
         return group;
     }
@@ -107,7 +118,7 @@ final class EpochGroups {
                         VisibleText.line(late.id()),
                         late.profile.getHost(),
                         VisibleText.line(name),
-                        now - late.heard >= group.sessionMillis()
+                        late.isSilent(group.sessionMillis(), now)
                                 ? "its session has timed out"
                                 : "it has not given up its partitions within"
                                         + " max.poll.interval.ms");

@@ -32,12 +32,18 @@ import proglog.security.Authorizer;
 import proglog.security.LogText;
 
 /// The two requests of the consumer protocol of KIP-848. Thread-safe.
-record EpochGroupsApi(Topics topics, Coordinator coordinator) {
+record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed) {
 
-    private static final byte CONSUMER_MEMBER = 1; // a classic member has the type 0
+    private static final byte CLASSIC_MEMBER = 0;
+    private static final byte CONSUMER_MEMBER = 1;
     private static final int MATCHING_ATTEMPTS = 3;
 
-    private record Outcome(EpochGroup group, ConsumerGroupHeartbeatResponseData response) {}
+    /// The `response` has to wait until its member of `group` is stored.
+    record Outcome(EpochGroup group, ConsumerGroupHeartbeatResponseData response) {}
+
+    EpochGroupsApi(Topics topics, Coordinator coordinator) {
+        this(topics, coordinator, new MixedFormat(topics, coordinator));
+    }
 
     ConsumerGroupHeartbeatResponseData heartbeat(
             ConsumerGroupHeartbeatRequestData asked,
@@ -85,6 +91,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
     private ConsumerGroupHeartbeatResponseData serve(
             ConsumerGroupHeartbeatRequestData asked, String clientId, Caller caller) {
         String name = asked.groupId();
+        Runnable mayMix = asked.memberEpoch() == Heartbeat.JOINS ? mixed.prepare(name, false) : () -> {};
         for (int attempt = 1; ; attempt++) {
             Patterns patterns =
                     coordinator.with(
@@ -95,7 +102,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
                     coordinator.with(led ->
                             mayRetry && patterns.areStale(led.topics())
                                     ? Optional.empty()
-                                    : Optional.of(serve(led, heartbeat)));
+                                    : Optional.of(serve(led, heartbeat, mayMix)));
             if (outcome.isPresent()) {
                 awaitStored(coordinator, name, outcome.get().group(), asked.memberId());
                 return outcome.get().response();
@@ -103,12 +110,29 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
         }
     }
 
-    private static Outcome serve(Coordinator.Term led, Heartbeat heartbeat) {
+    /// Serves `heartbeat`. A classic group changes its protocol only once the member is admitted.
+    ///
+    /// @param mayMix throws unless a group may have both protocols
+    static Outcome serve(Coordinator.Term led, Heartbeat heartbeat, Runnable mayMix) {
         String name = heartbeat.asked().groupId();
-        EpochGroup group = group(led, name, heartbeat.epoch());
+        Optional<EpochGroup> upgraded =
+                heartbeat.epoch() == Heartbeat.JOINS ? upgraded(led, name, mayMix) : Optional.empty();
+        EpochGroup group = upgraded.orElseGet(() -> group(led, name, heartbeat.epoch()));
         led.configure(name, group);
         LongConsumer room = room(led, name, group, heartbeat.memberId(), heartbeat.asked().instanceId());
-        return new Outcome(group, group.heartbeat(heartbeat, led.topics(), room, led.now()));
+        var response = group.heartbeat(heartbeat, led.topics(), room, led.now());
+        upgraded.ifPresent(one -> led.upgrade(name, one));
+        return new Outcome(group, response);
+    }
+
+    private static Optional<EpochGroup> upgraded(Coordinator.Term led, String name, Runnable mayMix) {
+        return led.find(name)
+                .filter(classic -> classic.state() != ConsumerGroup.State.EMPTY)
+                .map(classic -> {
+                    mayMix.run();
+                    return new Migration(led.topics())
+                            .upgraded(name, classic, led.store().roster(name), led.now());
+                });
     }
 
     /// Throws unless `group` may grow by so many bytes at the request of the member `id`.
@@ -209,7 +233,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator) {
         return new Member()
                 .setMemberId(member.id())
                 .setMemberEpoch(member.epoch)
-                .setMemberType(CONSUMER_MEMBER)
+                .setMemberType(member.isClassic() ? CLASSIC_MEMBER : CONSUMER_MEMBER)
                 .setInstanceId(orNull(profile.getInstanceId()))
                 .setRackId(orNull(profile.getRack()))
                 .setClientId(profile.getClientId())

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.function.Supplier;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ import proglog.security.Action;
 import proglog.security.LogText;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
-record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
+record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, MixedFormat mixed) {
 
     private static final Duration MIN_SESSION = Duration.ofSeconds(1);
     private static final Duration MAX_SESSION = Duration.ofMinutes(30);
@@ -53,6 +54,10 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     private static final int MAX_CLIENT_ID = 200;
     private static final short INVITES_FROM = 4; // the version in which a client can be given an id
     private static final short REPORTS_MISSING_FROM = 6; // earlier, a missing group is only dead
+
+    GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
+        this(topics, coordinator, growth, new MixedFormat(topics, coordinator));
+    }
 
     /// Fails unless `caller` may commit offsets for the group `name`. That name may be empty, which
     /// is the default of older consumers that join no group.
@@ -78,18 +83,29 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     JoinGroupResponseData join(Request request, JoinGroupRequestData asked, Connection connection) {
         requireUsable(asked.groupId(), connection.caller());
         Member member = member(request, asked, connection.caller());
-        var response = coordinator.with(led -> join(led, asked, request.version(), member));
-        return connection.await(response, Deadline.after(MAX_REBALANCE));
+        Runnable mayMix = mixed.prepare(asked.groupId(), true);
+        Supplier<JoinGroupResponseData> response =
+                coordinator.with(led -> {
+                    Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
+                    if (among.isEmpty()) {
+                        var joining = join(led, asked, request.version(), member);
+                        return () -> connection.await(joining, Deadline.after(MAX_REBALANCE));
+                    }
+                    mayMix.run();
+                    var joined = among.get().join(asked, request.version(), member, connection.caller()::sees);
+                    return () -> {
+                        EpochGroupsApi.awaitStored(coordinator, asked.groupId(), among.get().group(), joined.memberId());
+                        return joined;
+                    };
+                });
+        return response.get();
     }
 
     static CompletableFuture<JoinGroupResponseData> join(
             Coordinator.Term led, JoinGroupRequestData asked, short version, Member member) {
         String name = asked.groupId();
         String instance = asked.groupInstanceId();
-        Map<String, ByteString> protocols = new LinkedHashMap<>();
-        asked.protocols()
-                .forEach(one ->
-                        protocols.putIfAbsent(one.name(), ByteString.copyFrom(one.metadata())));
+        Map<String, ByteString> protocols = protocols(asked);
         boolean isNew = asked.memberId().isEmpty();
         Optional<String> former =
                 led.find(name).flatMap(group -> StaticMembers.memberId(group, instance));
@@ -101,14 +117,11 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
             return groupOf(led, name, member.getId(), instance)
                     .join(member, asked.protocolType(), protocols, led.now());
         }
-        String id =
-                instance == null
-                        ? member.getClientId() + "-" + UUID.randomUUID()
-                        : StaticMembers.nextMemberId(instance, former, System.currentTimeMillis());
+        String id = newMemberId(member, former);
         Member named = member.toBuilder().setId(id).build();
         ConsumerGroup group = led.open(name);
         group.invite(named, asked.protocolType(), protocols.keySet(), led.now());
-        if (instance == null && version >= INVITES_FROM) {
+        if (invites(asked, version)) {
             return CompletableFuture.completedFuture(
                     failed(Errors.MEMBER_ID_REQUIRED).setMemberId(id));
         }
@@ -124,7 +137,28 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                                         : failed(Errors.NOT_COORDINATOR));
     }
 
-    private static JoinGroupResponseData failed(Errors error) {
+    /// The subscription for each protocol that a member offers, the favourite first.
+    static Map<String, ByteString> protocols(JoinGroupRequestData asked) {
+        Map<String, ByteString> protocols = new LinkedHashMap<>();
+        asked.protocols()
+                .forEach(one ->
+                        protocols.putIfAbsent(one.name(), ByteString.copyFrom(one.metadata())));
+        return protocols;
+    }
+
+    /// @param former the id that a static `member` has had
+    static String newMemberId(Member member, Optional<String> former) {
+        return member.getInstanceId().isEmpty()
+                ? member.getClientId() + "-" + UUID.randomUUID()
+                : StaticMembers.nextMemberId(member.getInstanceId(), former, System.currentTimeMillis());
+    }
+
+    /// Whether a new member first gets its id, and then joins with it.
+    static boolean invites(JoinGroupRequestData asked, short version) {
+        return asked.groupInstanceId() == null && version >= INVITES_FROM;
+    }
+
+    static JoinGroupResponseData failed(Errors error) {
         return new JoinGroupResponseData().setErrorCode(error.code());
     }
 
@@ -178,6 +212,10 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
                 .forEach(one -> shares.put(one.memberId(), ByteString.copyFrom(one.assignment())));
         CompletableFuture<SyncGroupResponseData> response =
                 coordinator.with(led -> {
+                    Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
+                    if (among.isPresent()) {
+                        return CompletableFuture.completedFuture(among.get().sync(asked));
+                    }
                     ConsumerGroup group =
                             groupOf(
                                     led,
@@ -213,6 +251,11 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     HeartbeatResponseData heartbeat(HeartbeatRequestData asked, Caller caller) {
         requireUsable(asked.groupId(), caller);
         return coordinator.with(led -> {
+            Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
+            if (among.isPresent()) {
+                among.get().heartbeat(asked.memberId(), asked.groupInstanceId(), asked.generationId());
+                return new HeartbeatResponseData();
+            }
             ConsumerGroup group =
                     groupOf(led, asked.groupId(), asked.memberId(), asked.groupInstanceId());
             group.heartbeat(asked.memberId(), asked.generationId(), led.now());
@@ -224,71 +267,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
     LeaveGroupResponseData leave(LeaveGroupRequest request, Caller caller) {
         String name = request.data().groupId();
         requireUsable(name, caller);
-        List<MemberResponse> results =
-                coordinator
-                        .with(led -> led.findEpochGroup(name))
-                        .map(group ->
-                                request.members().stream()
-                                        .map(one -> remove(name, group, one))
-                                        .toList())
-                        .orElseGet(
-                                () -> coordinator.with(led -> leave(led, name, request.members())));
+        List<MemberResponse> results = new Departures(coordinator).leave(name, request.members());
         return new LeaveGroupResponse(results, Errors.NONE, 0, request.version()).data();
-    }
-
-    // Admin tools remove the members of both protocols with LeaveGroup.
-    private MemberResponse remove(String name, EpochGroup group, MemberIdentity member) {
-        return removed(
-                member,
-                () -> {
-                    String id =
-                            coordinator.with(_ -> {
-                                String instance = member.groupInstanceId();
-                                String named =
-                                        member.memberId().isEmpty()
-                                                ? group.ofInstance(instance)
-                                                        .map(EpochMember::id)
-                                                        .orElse("")
-                                                : member.memberId();
-                                group.remove(group.member(named, instance));
-                                return named;
-                            });
-                    EpochGroupsApi.awaitStored(coordinator, name, group, id);
-                });
-    }
-
-    static List<MemberResponse> leave(
-            Coordinator.Term led, String name, List<MemberIdentity> members) {
-        List<MemberResponse> results = members.stream().map(one -> remove(led, name, one)).toList();
-        led.find(name)
-                .ifPresent(group -> {
-                    group.tick(led.now());
-                    var _ = led.save(name, group);
-                });
-        return results;
-    }
-
-    private static MemberResponse remove(Coordinator.Term led, String name, MemberIdentity member) {
-        return removed(
-                member,
-                () -> {
-                    ConsumerGroup group = led.find(name, Errors.UNKNOWN_MEMBER_ID);
-                    String instance = member.groupInstanceId();
-                    // An admin tool names a static member by its instance id alone.
-                    String id =
-                            member.memberId().isEmpty()
-                                    ? StaticMembers.memberId(group, instance).orElse("")
-                                    : member.memberId();
-                    StaticMembers.requireCurrent(group, id, instance).leave(id, led.now());
-                });
-    }
-
-    private static MemberResponse removed(MemberIdentity member, Runnable removal) {
-        ApiError error = KafkaErrors.ofGroup(removal);
-        return new MemberResponse()
-                .setMemberId(member.memberId())
-                .setGroupInstanceId(member.groupInstanceId())
-                .setErrorCode(error.error().code());
     }
 
     // A tool asks every broker, and must not take an election for an empty list.

@@ -56,8 +56,14 @@ final class StaticMembers {
                         ? id
                         : memberId(group, instance)
                                 .orElseThrow(Errors.UNKNOWN_MEMBER_ID::exception);
+        requireCurrent(current, id, instance);
+        return group;
+    }
+
+    /// Rejects the member `id` unless it is the `current` one of its `instance`.
+    static void requireCurrent(String current, String id, @Nullable String instance) {
         if (current.equals(id)) {
-            return group;
+            return;
         }
         throw incarnation(id) > incarnation(current)
                 ? Errors.UNKNOWN_MEMBER_ID.exception()

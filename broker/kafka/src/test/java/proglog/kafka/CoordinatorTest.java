@@ -178,7 +178,7 @@ final class CoordinatorTest {
                         .map(one -> new MemberIdentity().setGroupInstanceId(one))
                         .toList();
 
-        var _ = coordinator.with(led -> GroupsApi.leave(led, GROUP, both));
+        var _ = coordinator.with(led -> Departures.leave(led, GROUP, both));
 
         assertThat(error(joined)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.EMPTY);

@@ -195,12 +195,9 @@ final class EpochGroupsTest {
     }
 
     @Test
-    void aGroupChangesItsProtocolOnlyWhileItIsEmpty() {
-        storeClassic(classicMember());
-        assertThat(error(led -> led.openEpochGroup(GROUP))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
+    void anEmptyGroupTakesTheProtocolOfItsNextMember() {
         storeClassic();
         var _ = send(join("ann", "orders"));
-        assertThat(error(led -> led.open(GROUP))).isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
         var _ = send(plain("ann", Heartbeat.LEAVES));
         storeAll();
         assertThat(commit("", -1, FIRST)).isEqualTo(Errors.NONE);

@@ -36,6 +36,9 @@ final class ClusterFormat {
     /// The registry holds the settings of groups.
     static final int GROUP_SETTINGS = DENIALS;
 
+    /// A group of KIP-848 may have members of the classic protocol.
+    static final int MIXED_GROUPS = DENIALS;
+
     /// The newest format that this node reads.
     static final int OWN = DENIALS;
 

@@ -340,6 +340,11 @@ public final class Topics {
                 .use(ClusterFormat.EPOCH_GROUPS, "groups with group.protocol=consumer", deadline);
     }
 
+    /// The same for groups that have members of both protocols.
+    public void useMixedGroups(Deadline deadline) {
+        node.registry().use(ClusterFormat.MIXED_GROUPS, "a group with both protocols", deadline);
+    }
+
     /// Lets `change`, which must be idempotent, edit the chosen settings of a consumer group
     /// atomically. The registry of the [#catalogue] has them.
     public void configureGroup(
