@@ -215,7 +215,6 @@ final class KafkaTransactionsTest {
                 var onlyPending = kafka.consumer("root", "group.id", name + "-new");
                 var shortened = kafka.consumer("root", "group.id", name + "-short")) {
             deleted.commitSync(Map.of(partition(0), new OffsetAndMetadata(1)));
-            shortened.commitSync(Map.of(partition(0), new OffsetAndMetadata(1)));
             producer.beginTransaction();
             for (var consumer : List.of(deleted, onlyPending, shortened)) {
                 producer.sendOffsetsToTransaction(

@@ -209,8 +209,9 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
             throw GroupsApi.invalidName();
         }
         topics.refresh(Deadline.never());
+        GroupDeletions deletions = new GroupDeletions(coordinator);
         Predicate<String> inUse =
-                coordinator.with(led -> GroupDeletions.subscribed(led, asked.groupId()));
+                coordinator.with(led -> deletions.subscribed(led, asked.groupId()));
         Map<Long, String> deleted = new HashMap<>();
         for (var topic : asked.topics()) {
             OffsetDeleteResponseTopic ofTopic =
@@ -230,7 +231,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                         .setErrorCode(error.error().code()));
             }
         }
-        new GroupDeletions(coordinator).deleteOffsets(asked.groupId(), deleted);
+        deletions.deleteOffsets(asked.groupId(), deleted);
     }
 
     /// The topics in `subscriptions`; empty if they are not those of consumers.

@@ -120,10 +120,13 @@ record GroupDeletions(Coordinator coordinator) {
 
     /// Whether the members of the group `name` subscribe to a topic. Fails if they are not
     /// consumers. As in Kafka, a consumer whose subscription cannot be decoded has every topic.
-    static Predicate<String> subscribed(Coordinator.Term led, String name) {
+    Predicate<String> subscribed(Coordinator.Term led, String name) {
         Optional<EpochGroup> newer = led.findEpochGroup(name);
         if (newer.isPresent()) {
             return newer.get().subscribed()::contains;
+        }
+        if (led.find(name).isEmpty() && hasPending(name)) {
+            return _ -> false;
         }
         ConsumerGroup group = led.find(name, Errors.GROUP_ID_NOT_FOUND);
         Optional<Set<String>> topics = CommitsApi.subscribed(group.subscriptions());
