@@ -1,5 +1,7 @@
 package proglog.agent;
 
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -184,8 +186,10 @@ final class KafkaFaultsTest {
 
     // A backup is made of snapshots, so the restored node has applied no command.
     @Test
-    void aBackupHoldsSequencesTimesAndCommits() throws Exception {
+    void aBackupHoldsSequencesTimesCommitsAndTheSettingsOfGroups() throws Exception {
         Path backup = folder.resolve("all.backup");
+        var billing = new ConfigResource(ConfigResource.Type.GROUP, "billing");
+        String session = "consumer.session.timeout.ms";
         long producer;
         try (TestAgents agents = TestAgents.in(Files.createDirectory(folder.resolve("first")))) {
             TestKafka kafka = new TestKafka(agents, List.of("a"));
@@ -202,6 +206,7 @@ final class KafkaFaultsTest {
                 admin.alterConsumerGroupOffsets("billing", Map.of(FIRST, new OffsetAndMetadata(4)))
                         .all()
                         .get();
+                admin.incrementalAlterConfigs(KafkaPortTest.setting(billing, session, "50000")).all().get();
                 Backup.write(root.channel(), backup);
             }
         }
@@ -210,7 +215,11 @@ final class KafkaFaultsTest {
             assertThat(new Restore(agents.config("a")).from(backup)).contains("3 partitions");
             agents.start("a");
             try (var consumer = kafka.consumer("root", "group.id", "billing");
+                    Admin admin = kafka.admin("root");
                     RawKafka raw = kafka.raw("a", Optional.of("root"))) {
+                assertThat(admin.describeConfigs(List.of(billing)).all().get().values())
+                        .map(config -> config.get(session).value())
+                        .containsExactly("50000");
                 assertThat(consumer.committed(Set.of(FIRST)))
                         .containsEntry(FIRST, new OffsetAndMetadata(4));
                 assertThat(consumer.offsetsForTimes(Map.of(FIRST, 10L)).get(FIRST))

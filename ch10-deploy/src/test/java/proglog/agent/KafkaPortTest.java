@@ -1,5 +1,11 @@
 package proglog.agent;
 
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import java.util.Collection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -745,6 +751,77 @@ final class KafkaPortTest {
             assertThat(TestKafka.take(classic, 1)).map(one -> one.value()).containsExactly("later");
         }
         root.logs().deleteGroup("shop-new");
+    }
+
+    @Test
+    void aGroupChangesItsProtocolAndBackWhileItsMembersRead() throws Exception {
+        create(2);
+        try (var classic =
+                kafka.consumer("root", "group.id", "rolling", "heartbeat.interval.ms", 100,
+                        "partition.assignment.strategy", CooperativeStickyAssignor.class.getName())) {
+            classic.subscribe(List.of("orders"));
+            awaitShares(2, List.of(classic));
+            try (var newer = kafka.consumer("root", "group.id", "rolling", "group.protocol", "consumer")) {
+                newer.subscribe(List.of("orders"));
+                awaitShares(1, List.of(classic, newer));
+                assertThat(classic.assignment()).doesNotContainAnyElementsOf(newer.assignment());
+                classic.commitSync();
+                assertThat(admin.describeConsumerGroups(List.of("rolling")).all().get().values())
+                        .flatMap(group -> group.members())
+                        .map(member -> member.upgraded().orElseThrow())
+                        .containsExactly(false, true);
+            }
+
+            Background.until(() -> {
+                awaitShares(2, List.of(classic));
+                return root.logs().describeGroup("rolling").getProtocol().equals("cooperative-sticky");
+            });
+        }
+        root.logs().deleteGroup("rolling");
+    }
+
+    private static void awaitShares(int each, List<KafkaConsumer<String, String>> members) {
+        Background.until(() -> {
+            members.forEach(one -> assertThat(one.poll(Duration.ofMillis(20))).isEmpty());
+            return members.stream().allMatch(one -> one.assignment().size() == each);
+        });
+    }
+
+    @Test
+    void aGroupHasSettingsBeforeItExists() throws Exception {
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "shop-slow");
+        String session = "consumer.session.timeout.ms";
+        admin.incrementalAlterConfigs(setting(group, session, "50000")).all().get();
+        admin.incrementalAlterConfigs(setting(group, session, "60000"), new AlterConfigsOptions().validateOnly(true)).all().get();
+        for (String value : List.of("44999", "60001", "long")) {
+            assertFails(admin.incrementalAlterConfigs(setting(group, session, value)).all(), InvalidConfigurationException.class, session);
+        }
+        assertFails(admin.incrementalAlterConfigs(setting(group, "retention.ms", "1")).all(), InvalidConfigurationException.class, "Unknown group config name");
+        assertFails(admin.incrementalAlterConfigs(setting(new ConfigResource(group.type(), ""), session, "50000")).all(), InvalidRequestException.class, "name a group");
+        try (Admin shop = kafka.admin("shop")) {
+            assertFails(shop.incrementalAlterConfigs(setting(group, session, "60000")).all(), GroupAuthorizationException.class, "");
+        }
+
+        assertThat(admin.describeConfigs(List.of(group)).all().get().values())
+                .flatMap(config -> config.entries())
+                .map(one -> one.name() + " " + one.value() + " " + one.source())
+                .containsExactlyInAnyOrder(
+                        "consumer.assignment.interval.ms 0 DEFAULT_CONFIG",
+                        "consumer.heartbeat.interval.ms 1000 DEFAULT_CONFIG",
+                        session + " 50000 DYNAMIC_GROUP_CONFIG");
+        assertThat(configuredGroups()).containsExactly(group);
+
+        var deletion = new AlterConfigOp(new ConfigEntry(session, null), AlterConfigOp.OpType.DELETE);
+        admin.incrementalAlterConfigs(Map.of(group, List.of(deletion))).all().get();
+        assertThat(configuredGroups()).isEmpty();
+    }
+
+    static Map<ConfigResource, Collection<AlterConfigOp>> setting(ConfigResource resource, String name, String value) {
+        return Map.of(resource, List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+    }
+
+    private Collection<ConfigResource> configuredGroups() throws Exception {
+        return admin.listConfigResources(Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions()).all().get();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import proglog.named.v1.GroupEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.kafka.Heartbeats.GROUP;
 import static proglog.kafka.Heartbeats.assigned;
@@ -233,6 +234,18 @@ final class EpochGroupsTest {
 
         assertThat(log.store().bytes()).isZero();
         assertThat(GroupSummaries.listed(coordinator)).isEmpty();
+    }
+
+    @Test
+    void aNewCoordinatorUsesTheSettingsOfAGroupBeforeAnyHeartbeat() {
+        catalogue.getRegistryBuilder().putGroups(GROUP, GroupEntry.newBuilder().putSettings("consumer.session.timeout.ms", "60000").build());
+        var _ = send(join("ann", "orders"));
+        storeAll();
+
+        log.elect(true);
+        coordinator.tick();
+
+        assertThat(coordinator.with(led -> led.openEpochGroup(GROUP)).sessionMillis()).isEqualTo(60_000);
     }
 
     @Test

@@ -1,0 +1,31 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import proglog.named.v1.GroupEntry;
+import proglog.named.v1.Registry;
+
+final class GroupEntriesTest {
+
+    private static Registry set(Registry all, String group) {
+        return GroupEntries.changed(all, group, chosen -> chosen.put("timeout", "2"));
+    }
+
+    @Test
+    void atTheLimitAGroupMayStillChangeOrDeleteItsSettings() {
+        Registry.Builder all = Registry.newBuilder();
+        for (int group = 0; group < GroupEntries.MAX_GROUPS; group++) {
+            all.putGroups("g" + group, GroupEntry.newBuilder().putSettings("timeout", "1").build());
+        }
+        Registry full = all.build();
+        assertThatThrownBy(() -> set(full, "new")).hasMessageContaining("--delete-config");
+
+        Registry wanted = set(set(GroupEntries.changed(full, "g0", Map::clear), "new"), "g1");
+
+        assertThat(RegistryChanges.after(full, RegistryChanges.between(full, wanted), 0)).isEqualTo(wanted);
+        assertThat(wanted.getGroupsMap()).containsKey("new").doesNotContainKey("g0");
+    }
+}
