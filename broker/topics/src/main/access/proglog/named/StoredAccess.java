@@ -292,10 +292,15 @@ public final class StoredAccess {
     }
 
     static void requireRoom(Registry before, Registry after) {
-        if (after.getSerializedSize() > Math.max(MAX_BYTES, before.getSerializedSize())) {
+        if (bytes(after) > Math.max(MAX_BYTES, bytes(before))) {
             throw Rejection.failedPrecondition(
                     "the stored users and rules would exceed %s bytes: delete some, or use prefixes"
                             .formatted(MAX_BYTES));
         }
+    }
+
+    // The settings of groups have a limit of their own.
+    private static int bytes(Registry registry) {
+        return registry.toBuilder().clearGroups().build().getSerializedSize();
     }
 }
