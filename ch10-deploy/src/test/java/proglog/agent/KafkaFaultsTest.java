@@ -1,7 +1,5 @@
 package proglog.agent;
 
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,6 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -206,7 +205,9 @@ final class KafkaFaultsTest {
                 admin.alterConsumerGroupOffsets("billing", Map.of(FIRST, new OffsetAndMetadata(4)))
                         .all()
                         .get();
-                admin.incrementalAlterConfigs(KafkaPortTest.setting(billing, session, "50000")).all().get();
+                admin.incrementalAlterConfigs(KafkaPortTest.setting(billing, session, "50000"))
+                        .all()
+                        .get();
                 Backup.write(root.channel(), backup);
             }
         }

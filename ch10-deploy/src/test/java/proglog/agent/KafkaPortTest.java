@@ -1,11 +1,5 @@
 package proglog.agent;
 
-import org.apache.kafka.clients.admin.AlterConfigsOptions;
-import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
-import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.GroupType;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import java.util.Collection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -34,6 +30,7 @@ import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -43,6 +40,7 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
@@ -65,6 +63,7 @@ import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -757,11 +756,18 @@ final class KafkaPortTest {
     void aGroupChangesItsProtocolAndBackWhileItsMembersRead() throws Exception {
         create(2);
         try (var classic =
-                kafka.consumer("root", "group.id", "rolling", "heartbeat.interval.ms", 100,
-                        "partition.assignment.strategy", CooperativeStickyAssignor.class.getName())) {
+                kafka.consumer(
+                        "root",
+                        "group.id",
+                        "rolling",
+                        "heartbeat.interval.ms",
+                        100,
+                        "partition.assignment.strategy",
+                        CooperativeStickyAssignor.class.getName())) {
             classic.subscribe(List.of("orders"));
             awaitShares(2, List.of(classic));
-            try (var newer = kafka.consumer("root", "group.id", "rolling", "group.protocol", "consumer")) {
+            try (var newer =
+                    kafka.consumer("root", "group.id", "rolling", "group.protocol", "consumer")) {
                 newer.subscribe(List.of("orders"));
                 awaitShares(1, List.of(classic, newer));
                 assertThat(classic.assignment()).doesNotContainAnyElementsOf(newer.assignment());
@@ -774,7 +780,10 @@ final class KafkaPortTest {
 
             Background.until(() -> {
                 awaitShares(2, List.of(classic));
-                return root.logs().describeGroup("rolling").getProtocol().equals("cooperative-sticky");
+                return root.logs()
+                        .describeGroup("rolling")
+                        .getProtocol()
+                        .equals("cooperative-sticky");
             });
         }
         root.logs().deleteGroup("rolling");
@@ -792,14 +801,32 @@ final class KafkaPortTest {
         var group = new ConfigResource(ConfigResource.Type.GROUP, "shop-slow");
         String session = "consumer.session.timeout.ms";
         admin.incrementalAlterConfigs(setting(group, session, "50000")).all().get();
-        admin.incrementalAlterConfigs(setting(group, session, "60000"), new AlterConfigsOptions().validateOnly(true)).all().get();
+        admin.incrementalAlterConfigs(
+                        setting(group, session, "60000"),
+                        new AlterConfigsOptions().validateOnly(true))
+                .all()
+                .get();
         for (String value : List.of("44999", "60001", "long")) {
-            assertFails(admin.incrementalAlterConfigs(setting(group, session, value)).all(), InvalidConfigurationException.class, session);
+            assertFails(
+                    admin.incrementalAlterConfigs(setting(group, session, value)).all(),
+                    InvalidConfigurationException.class,
+                    session);
         }
-        assertFails(admin.incrementalAlterConfigs(setting(group, "retention.ms", "1")).all(), InvalidConfigurationException.class, "Unknown group config name");
-        assertFails(admin.incrementalAlterConfigs(setting(new ConfigResource(group.type(), ""), session, "50000")).all(), InvalidRequestException.class, "name a group");
+        assertFails(
+                admin.incrementalAlterConfigs(setting(group, "retention.ms", "1")).all(),
+                InvalidConfigurationException.class,
+                "Unknown group config name");
+        assertFails(
+                admin.incrementalAlterConfigs(
+                                setting(new ConfigResource(group.type(), ""), session, "50000"))
+                        .all(),
+                InvalidRequestException.class,
+                "name a group");
         try (Admin shop = kafka.admin("shop")) {
-            assertFails(shop.incrementalAlterConfigs(setting(group, session, "60000")).all(), GroupAuthorizationException.class, "");
+            assertFails(
+                    shop.incrementalAlterConfigs(setting(group, session, "60000")).all(),
+                    GroupAuthorizationException.class,
+                    "");
         }
 
         assertThat(admin.describeConfigs(List.of(group)).all().get().values())
@@ -811,17 +838,24 @@ final class KafkaPortTest {
                         session + " 50000 DYNAMIC_GROUP_CONFIG");
         assertThat(configuredGroups()).containsExactly(group);
 
-        var deletion = new AlterConfigOp(new ConfigEntry(session, null), AlterConfigOp.OpType.DELETE);
+        var deletion =
+                new AlterConfigOp(new ConfigEntry(session, null), AlterConfigOp.OpType.DELETE);
         admin.incrementalAlterConfigs(Map.of(group, List.of(deletion))).all().get();
         assertThat(configuredGroups()).isEmpty();
     }
 
-    static Map<ConfigResource, Collection<AlterConfigOp>> setting(ConfigResource resource, String name, String value) {
-        return Map.of(resource, List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+    static Map<ConfigResource, Collection<AlterConfigOp>> setting(
+            ConfigResource resource, String name, String value) {
+        return Map.of(
+                resource,
+                List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
     }
 
     private Collection<ConfigResource> configuredGroups() throws Exception {
-        return admin.listConfigResources(Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions()).all().get();
+        return admin.listConfigResources(
+                        Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions())
+                .all()
+                .get();
     }
 
     @Test

@@ -1,16 +1,12 @@
 package proglog.kafka;
 
-import java.util.Set;
-import java.util.stream.Stream;
-import org.apache.kafka.common.requests.ListConfigResourcesRequest;
-import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
-import org.apache.kafka.common.message.ListConfigResourcesRequestData;
-import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -22,8 +18,11 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import proglog.named.TopicSetting;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
@@ -91,7 +90,11 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         KafkaErrors.requireCurrent(topics);
         topics.settings(KafkaErrors.partitions(topics, asked.resourceName()).getFirst()).stream()
                 .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
-                .forEach(one -> result.configs().add(TopicConfig.described(one, ConfigSource.TOPIC_CONFIG, withSynonyms)));
+                .forEach(one ->
+                        result.configs()
+                                .add(
+                                        TopicConfig.described(
+                                                one, ConfigSource.TOPIC_CONFIG, withSynonyms)));
     }
 
     /// Lists the topics, the brokers, and the groups that have settings.
@@ -101,7 +104,8 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         if (!request.supportedResourceTypes().containsAll(asked)) {
             throw Errors.UNSUPPORTED_VERSION.exception("a type of resource is unknown");
         }
-        // The request has no error that a client would retry, so a node responds with what it knows.
+        // The request has no error that a client would retry, so a node responds with what it
+        // knows.
         var _ = KafkaErrors.ofTopic(() -> KafkaErrors.requireCurrent(topics));
         var response = new ListConfigResourcesResponseData();
         for (byte type : asked.isEmpty() ? request.supportedResourceTypes() : Set.copyOf(asked)) {

@@ -67,17 +67,19 @@ final class TopicConfig {
                 result.synonyms().add(synonym(setting.name(), setting.value(), chosen));
             }
             if (BrokerConfig.hasDefaultOf(setting)) {
-                result.synonyms().add(synonym(setting.brokerName(), setting.defaultValue(), ConfigSource.DEFAULT_CONFIG));
+                result.synonyms()
+                        .add(
+                                synonym(
+                                        setting.brokerName(),
+                                        setting.defaultValue(),
+                                        ConfigSource.DEFAULT_CONFIG));
             }
         }
         return result;
     }
 
     private static DescribeConfigsSynonym synonym(String name, String value, ConfigSource source) {
-        return new DescribeConfigsSynonym()
-                .setName(name)
-                .setValue(value)
-                .setSource(source.id());
+        return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source.id());
     }
 
     private static byte source(TopicSetting setting, ConfigSource chosen) {

@@ -1,8 +1,5 @@
 package proglog.kafka;
 
-import java.util.OptionalLong;
-import proglog.named.v1.GroupEntry;
-import java.util.function.UnaryOperator;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -10,14 +7,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Roster;
 import proglog.named.v1.RosterMember;
 
@@ -32,7 +32,8 @@ import proglog.named.v1.RosterMember;
 /// Any response may be lost, so an assignment is repeated until its member has acknowledged it.
 final class EpochGroup {
 
-    /// The heartbeat interval of a member that waits for a partition, unless its group has chosen one.
+    /// The heartbeat interval of a member that waits for a partition, unless its group has chosen
+    /// one.
     static final int WAITING_MILLIS = 250;
 
     private final String name;
@@ -88,9 +89,13 @@ final class EpochGroup {
                 heartbeat.epoch() == Heartbeat.JOINS
                         ? join(heartbeat, topics, room, now)
                         : resume(heartbeat, topics, room);
-        heartbeat.matches().forEach((id, found) -> find(id).ifPresent(one -> match(one, found, room)));
+        heartbeat
+                .matches()
+                .forEach((id, found) -> find(id).ifPresent(one -> match(one, found, room)));
         hear(member, topics, room, now);
-        heartbeat.owned().ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
+        heartbeat
+                .owned()
+                .ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
         handover.move(member, heartbeat.epoch(), heartbeat.owned(), topics, now);
         if (!member.knowsAssignment || heartbeat.isFull()) {
             response.setAssignment(assignment(member));
@@ -205,7 +210,8 @@ final class EpochGroup {
     private void match(EpochMember member, Patterns.Matches found, LongConsumer room) {
         if (found.search().pattern().equals(member.profile.getPattern())) {
             UnaryOperator<RosterMember> matched =
-                    before -> before.toBuilder().clearMatched().addAllMatched(found.topics()).build();
+                    before ->
+                            before.toBuilder().clearMatched().addAllMatched(found.topics()).build();
             update(member, admitted(matched, Optional.of(member), room));
             member.searched = Optional.of(found.search());
             member.caller = found.caller();
@@ -273,7 +279,9 @@ final class EpochGroup {
     List<EpochMember> tick(long now) {
         int session = sessionMillis();
         List<EpochMember> late =
-                members.values().stream().filter(member -> member.hasTimedOut(session, now)).toList();
+                members.values().stream()
+                        .filter(member -> member.hasTimedOut(session, now))
+                        .toList();
         late.forEach(this::remove);
         return late;
     }

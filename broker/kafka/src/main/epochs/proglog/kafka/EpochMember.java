@@ -1,12 +1,10 @@
 package proglog.kafka;
 
-import java.util.OptionalLong;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
@@ -95,7 +93,8 @@ final class EpochMember {
         return Optional.ofNullable(assigned.getOrDefault(partition, revoking.get(partition)));
     }
 
-    /// Fences a heartbeat from another epoch, unless the member may have missed the responses since.
+    /// Fences a heartbeat from another epoch, unless the member may have missed the responses
+    /// since.
     void requireEpoch(Heartbeat heartbeat) {
         boolean isRetry =
                 heartbeat.epoch() < epoch

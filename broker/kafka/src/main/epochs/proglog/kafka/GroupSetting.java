@@ -8,12 +8,27 @@ import proglog.security.LogText;
 
 /// The settings of an [EpochGroup] in milliseconds, with Kafka's names and default bounds.
 enum GroupSetting {
-    ASSIGNMENT_INTERVAL("assignment.interval.ms", 0, 0, 15_000, "The least time between two target assignments."),
+    ASSIGNMENT_INTERVAL(
+            "assignment.interval.ms",
+            0,
+            0,
+            15_000,
+            "The least time between two target assignments."),
 
     /// The default is below the bounds, because a member learns of a change only at a heartbeat.
-    HEARTBEAT_INTERVAL("heartbeat.interval.ms", 1000, 5000, 15_000, "The time between two heartbeats of a member."),
+    HEARTBEAT_INTERVAL(
+            "heartbeat.interval.ms",
+            1000,
+            5000,
+            15_000,
+            "The time between two heartbeats of a member."),
 
-    SESSION_TIMEOUT("session.timeout.ms", 45_000, 45_000, 60_000, "A member is removed after this long without a heartbeat.");
+    SESSION_TIMEOUT(
+            "session.timeout.ms",
+            45_000,
+            45_000,
+            60_000,
+            "A member is removed after this long without a heartbeat.");
 
     final int usual;
     final String about;
@@ -39,7 +54,9 @@ enum GroupSetting {
                                 "Unknown group config name: %s; a group has only %s"
                                         .formatted(
                                                 LogText.of(name),
-                                                Stream.of(values()).map(GroupSetting::key).toList())));
+                                                Stream.of(values())
+                                                        .map(GroupSetting::key)
+                                                        .toList())));
     }
 
     String key() {

@@ -1,7 +1,6 @@
 package proglog.kafka;
 
 import java.util.Map;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

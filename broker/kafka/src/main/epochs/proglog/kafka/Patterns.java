@@ -93,12 +93,15 @@ final class Patterns {
     private static Predicate<String> presumed(
             EpochMember member, Set<String> subscribed, Caller sending) {
         Set<String> before = Set.copyOf(member.profile.getMatchedList());
-        return topic -> before.contains(topic) || (!subscribed.contains(topic) && sending.sees(topic));
+        return topic ->
+                before.contains(topic) || (!subscribed.contains(topic) && sending.sees(topic));
     }
 
     /// Whether the matches would be those of other topics than `present`.
     boolean areStale(TopicLayout present) {
-        return due.values().stream().limit(1).anyMatch(one -> !one.search().topics().equals(present));
+        return due.values().stream()
+                .limit(1)
+                .anyMatch(one -> !one.search().topics().equals(present));
     }
 
     /// The matches by member id. Throws if the sender's pattern is invalid.

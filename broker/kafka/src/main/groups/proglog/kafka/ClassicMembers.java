@@ -45,12 +45,14 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
         boolean isNew = asked.memberId().isEmpty();
         String id =
                 isNew
-                        ? GroupsApi.newMemberId(member, group.ofInstance(instance).map(EpochMember::id))
+                        ? GroupsApi.newMemberId(
+                                member, group.ofInstance(instance).map(EpochMember::id))
                         : asked.memberId();
         if (isNew && GroupsApi.invites(asked, version)) {
             return GroupsApi.failed(Errors.MEMBER_ID_REQUIRED).setMemberId(id);
         }
-        Subscription subscription = Migration.subscription(protocols).orElseThrow(ClassicMembers::incompatible);
+        Subscription subscription =
+                Migration.subscription(protocols).orElseThrow(ClassicMembers::incompatible);
         Set<PartitionKey> reads = new ClassicPayloads(led.topics()).owned(subscription);
         // An invited id is not reserved, so only its partitions give a removed member away.
         if (!isNew && (instance != null || !reads.isEmpty() || group.find(id).isPresent())) {
@@ -59,7 +61,8 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
         List<String> topics = subscription.topics().stream().filter(sees).toList();
         EpochMember joined =
                 group.join(
-                        Migration.profile(member.toBuilder().setId(id).build(), protocols.keySet(), topics),
+                        Migration.profile(
+                                member.toBuilder().setId(id).build(), protocols.keySet(), topics),
                         reads,
                         led.topics(),
                         room(id, instance),
@@ -76,7 +79,8 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
         var others =
                 group.members().stream()
                         .filter(one -> !one.id().equals(asked.memberId()))
-                        .filter(one -> !one.profile.getInstanceId().equals(asked.groupInstanceId()));
+                        .filter(one ->
+                                !one.profile.getInstanceId().equals(asked.groupInstanceId()));
         if (!asked.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)
                 || Migration.common(protocols, others).findAny().isEmpty()) {
             throw incompatible();
@@ -130,7 +134,9 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
                 .setProtocolType(asked.protocolType())
                 .setProtocolName(asked.protocolName())
                 .setAssignment(
-                        new ClassicPayloads(led.topics()).assignment(member.assigned.keySet()).toByteArray());
+                        new ClassicPayloads(led.topics())
+                                .assignment(member.assigned.keySet())
+                                .toByteArray());
     }
 
     /// Throws `REBALANCE_IN_PROGRESS` for as long as the member has to rejoin.

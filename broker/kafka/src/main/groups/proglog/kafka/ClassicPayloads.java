@@ -23,14 +23,16 @@ record ClassicPayloads(TopicLayout topics) {
     /// Empty if `bytes` are not a consumer's subscription.
     static Optional<Subscription> subscription(ByteString bytes) {
         try {
-            return Optional.of(ConsumerProtocol.deserializeSubscription(bytes.asReadOnlyByteBuffer()));
+            return Optional.of(
+                    ConsumerProtocol.deserializeSubscription(bytes.asReadOnlyByteBuffer()));
         } catch (RuntimeException _) {
             return Optional.empty();
         }
     }
 
     static ByteString subscription(List<String> names) {
-        return ByteString.copyFrom(ConsumerProtocol.serializeSubscription(new Subscription(names), OLDEST));
+        return ByteString.copyFrom(
+                ConsumerProtocol.serializeSubscription(new Subscription(names), OLDEST));
     }
 
     /// The partitions that a member still reads while it joins. An eager member has none.
@@ -44,7 +46,8 @@ record ClassicPayloads(TopicLayout topics) {
             return Optional.of(Set.of());
         }
         try {
-            Assignment decoded = ConsumerProtocol.deserializeAssignment(assignment.asReadOnlyByteBuffer());
+            Assignment decoded =
+                    ConsumerProtocol.deserializeAssignment(assignment.asReadOnlyByteBuffer());
             ByteBuffer custom = decoded.userData();
             return Optional.of(keys(decoded.partitions()))
                     .filter(_ -> custom == null || !custom.hasRemaining());
@@ -57,7 +60,9 @@ record ClassicPayloads(TopicLayout topics) {
         return partitions.stream()
                 .flatMap(one ->
                         Stream.ofNullable(topics.byName().get(one.topic()))
-                                .filter(topic -> one.partition() >= 0 && one.partition() < topic.partitions())
+                                .filter(topic ->
+                                        one.partition() >= 0
+                                                && one.partition() < topic.partitions())
                                 .map(topic -> new PartitionKey(topic.id(), one.partition())))
                 .collect(Collectors.toSet());
     }
@@ -71,6 +76,7 @@ record ClassicPayloads(TopicLayout topics) {
                         indexes.forEach(index -> named.add(new TopicPartition(name, index)));
                     }
                 });
-        return ByteString.copyFrom(ConsumerProtocol.serializeAssignment(new Assignment(named), OLDEST));
+        return ByteString.copyFrom(
+                ConsumerProtocol.serializeAssignment(new Assignment(named), OLDEST));
     }
 }

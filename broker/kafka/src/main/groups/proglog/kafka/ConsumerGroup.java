@@ -1,8 +1,8 @@
 package proglog.kafka;
 
+import com.google.protobuf.ByteString;
 import java.util.Collection;
 import java.util.Collections;
-import com.google.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongToIntFunction;
 import java.util.stream.Stream;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,8 +34,7 @@ import proglog.named.v1.LiveGroup;
 /// wait for that thread.
 ///
 /// Only active groups have a [ConsumerGroup] or an [EpochGroup], and a [Migration] turns one into
-/// the other. An idle group costs its stored bytes but no CPU time, until
-/// [GroupExpiry] deletes it.
+/// the other. An idle group costs its stored bytes but no CPU time, until [GroupExpiry] deletes it.
 final class Coordinator implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);
@@ -167,7 +165,8 @@ final class Coordinator implements AutoCloseable {
                     : epochGroups.find(name, isStored(name), now);
         }
 
-        /// Returns such a group, and creates it if there is none. No classic group may have members.
+        /// Returns such a group, and creates it if there is none. No classic group may have
+        /// members.
         EpochGroup openEpochGroup(String name) {
             return findEpochGroup(name)
                     .orElseGet(() -> {

@@ -17,7 +17,8 @@ record Departures(Coordinator coordinator) {
                 coordinator.with(led ->
                         led.findEpochGroup(name)
                                 .map(group -> members.stream().map(one -> remove(name, group, one)))
-                                .orElseGet(() -> leave(led, name, members).stream().map(done -> () -> done))
+                                .orElseGet(() ->
+                                        leave(led, name, members).stream().map(done -> () -> done))
                                 .toList());
         return results.stream().map(Supplier::get).toList();
     }
@@ -32,7 +33,9 @@ record Departures(Coordinator coordinator) {
         MemberResponse result = removed(member, () -> group.remove(group.member(id, instance)));
         return () ->
                 result.errorCode() == Errors.NONE.code()
-                        ? removed(member, () -> EpochGroupsApi.awaitStored(coordinator, name, group, id))
+                        ? removed(
+                                member,
+                                () -> EpochGroupsApi.awaitStored(coordinator, name, group, id))
                         : result;
     }
 

@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import java.util.function.LongConsumer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Collection;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
@@ -28,7 +28,6 @@ import proglog.Deadline;
 import proglog.named.Topics;
 import proglog.named.v1.RosterMember;
 import proglog.security.Action;
-import proglog.security.Authorizer;
 import proglog.security.LogText;
 
 /// The two requests of the consumer protocol of KIP-848. Thread-safe.
@@ -91,12 +90,14 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     private ConsumerGroupHeartbeatResponseData serve(
             ConsumerGroupHeartbeatRequestData asked, String clientId, Caller caller) {
         String name = asked.groupId();
-        Runnable mayMix = asked.memberEpoch() == Heartbeat.JOINS ? mixed.prepare(name, false) : () -> {};
+        Runnable mayMix =
+                asked.memberEpoch() == Heartbeat.JOINS ? mixed.prepare(name, false) : () -> {};
         for (int attempt = 1; ; attempt++) {
             Patterns patterns =
-                    coordinator.with(
-                            led -> new Patterns(led.findEpochGroup(name), asked, caller, led.topics()));
-            var heartbeat = new Heartbeat(asked, clientId, GroupsApi.host(caller), patterns.match());
+                    coordinator.with(led ->
+                            new Patterns(led.findEpochGroup(name), asked, caller, led.topics()));
+            var heartbeat =
+                    new Heartbeat(asked, clientId, GroupsApi.host(caller), patterns.match());
             boolean mayRetry = attempt < MATCHING_ATTEMPTS;
             Optional<Outcome> outcome =
                     coordinator.with(led ->
@@ -116,16 +117,20 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     static Outcome serve(Coordinator.Term led, Heartbeat heartbeat, Runnable mayMix) {
         String name = heartbeat.asked().groupId();
         Optional<EpochGroup> upgraded =
-                heartbeat.epoch() == Heartbeat.JOINS ? upgraded(led, name, mayMix) : Optional.empty();
+                heartbeat.epoch() == Heartbeat.JOINS
+                        ? upgraded(led, name, mayMix)
+                        : Optional.empty();
         EpochGroup group = upgraded.orElseGet(() -> group(led, name, heartbeat.epoch()));
         led.configure(name, group);
-        LongConsumer room = room(led, name, group, heartbeat.memberId(), heartbeat.asked().instanceId());
+        LongConsumer room =
+                room(led, name, group, heartbeat.memberId(), heartbeat.asked().instanceId());
         var response = group.heartbeat(heartbeat, led.topics(), room, led.now());
         upgraded.ifPresent(one -> led.upgrade(name, one));
         return new Outcome(group, response);
     }
 
-    private static Optional<EpochGroup> upgraded(Coordinator.Term led, String name, Runnable mayMix) {
+    private static Optional<EpochGroup> upgraded(
+            Coordinator.Term led, String name, Runnable mayMix) {
         return led.find(name)
                 .filter(classic -> classic.state() != ConsumerGroup.State.EMPTY)
                 .map(classic -> {
@@ -137,7 +142,11 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
 
     /// Throws unless `group` may grow by so many bytes at the request of the member `id`.
     static LongConsumer room(
-            Coordinator.Term led, String name, EpochGroup group, String id, @Nullable String instance) {
+            Coordinator.Term led,
+            String name,
+            EpochGroup group,
+            String id,
+            @Nullable String instance) {
         boolean isMember = group.find(id).or(() -> group.ofInstance(instance)).isPresent();
         return bytes -> led.requireRoom(name, bytes, isMember);
     }

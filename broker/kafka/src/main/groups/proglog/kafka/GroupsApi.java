@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import java.util.function.Supplier;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -24,7 +24,6 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
-import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -92,9 +91,19 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                         return () -> connection.await(joining, Deadline.after(MAX_REBALANCE));
                     }
                     mayMix.run();
-                    var joined = among.get().join(asked, request.version(), member, connection.caller()::sees);
+                    var joined =
+                            among.get()
+                                    .join(
+                                            asked,
+                                            request.version(),
+                                            member,
+                                            connection.caller()::sees);
                     return () -> {
-                        EpochGroupsApi.awaitStored(coordinator, asked.groupId(), among.get().group(), joined.memberId());
+                        EpochGroupsApi.awaitStored(
+                                coordinator,
+                                asked.groupId(),
+                                among.get().group(),
+                                joined.memberId());
                         return joined;
                     };
                 });
@@ -150,7 +159,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     static String newMemberId(Member member, Optional<String> former) {
         return member.getInstanceId().isEmpty()
                 ? member.getClientId() + "-" + UUID.randomUUID()
-                : StaticMembers.nextMemberId(member.getInstanceId(), former, System.currentTimeMillis());
+                : StaticMembers.nextMemberId(
+                        member.getInstanceId(), former, System.currentTimeMillis());
     }
 
     /// Whether a new member first gets its id, and then joins with it.
@@ -253,7 +263,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
         return coordinator.with(led -> {
             Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
             if (among.isPresent()) {
-                among.get().heartbeat(asked.memberId(), asked.groupInstanceId(), asked.generationId());
+                among.get()
+                        .heartbeat(asked.memberId(), asked.groupInstanceId(), asked.generationId());
                 return new HeartbeatResponseData();
             }
             ConsumerGroup group =

@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import proglog.named.v1.GroupEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +11,11 @@ import proglog.VisibleText;
 import proglog.named.History;
 import proglog.named.Topics;
 import proglog.named.v1.CatalogueState;
+import proglog.named.v1.GroupEntry;
 import proglog.named.v1.LogState;
 
-/// The topics, their recoveries and the settings of groups as the [Coordinator] has last seen them. Its lock guards this.
+/// The topics, their recoveries and the settings of groups as the [Coordinator] has last seen them.
+/// Its lock guards this.
 final class KnownTopics {
 
     private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);

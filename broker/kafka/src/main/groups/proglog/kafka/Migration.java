@@ -45,7 +45,8 @@ record Migration(TopicLayout topics) {
                         .setName(name)
                         .setEpoch(generation.getNumber())
                         .setTargetEpoch(generation.getNumber());
-        stored.ifPresent(old -> old.getMembersList().forEach(one -> roster.addRemoved(one.getId())));
+        stored.ifPresent(
+                old -> old.getMembersList().forEach(one -> roster.addRemoved(one.getId())));
         Map<PartitionKey, Integer> logEpochs = new HashMap<>();
         generation
                 .getLogEpochsMap()
@@ -54,23 +55,30 @@ record Migration(TopicLayout topics) {
         ClassicPayloads payloads = new ClassicPayloads(topics);
         Map<RosterMember.Builder, Subscription> subscriptions = new LinkedHashMap<>();
         for (Seat seat : group.seats()) {
-            Subscription subscription = subscription(seat.protocols).orElseThrow(Migration::notPlain);
+            Subscription subscription =
+                    subscription(seat.protocols).orElseThrow(Migration::notPlain);
             Set<PartitionKey> assigned =
                     payloads.assigned(seat.member.getAssignment()).orElseThrow(Migration::notPlain);
             subscriptions.put(
                     roster.addMembersBuilder()
-                            .mergeFrom(profile(seat.member, seat.protocols.keySet(), subscription.topics()))
+                            .mergeFrom(
+                                    profile(
+                                            seat.member,
+                                            seat.protocols.keySet(),
+                                            subscription.topics()))
                             .setEpoch(generation.getNumber())
                             .addAllAssigned(claims.take(assigned)),
                     subscription);
         }
         // A cooperative member may still read what its last assignment has left out.
-        subscriptions.forEach((member, one) -> member.addAllRevoking(claims.take(payloads.owned(one))));
+        subscriptions.forEach(
+                (member, one) -> member.addAllRevoking(claims.take(payloads.owned(one))));
         return new EpochGroup(roster.build(), now);
     }
 
     /// Gives each partition to the first member that claims it.
-    private record Claims(Set<PartitionKey> taken, int epoch, Map<PartitionKey, Integer> logEpochs) {
+    private record Claims(
+            Set<PartitionKey> taken, int epoch, Map<PartitionKey, Integer> logEpochs) {
 
         List<Ownership> take(Set<PartitionKey> partitions) {
             return partitions.stream()
@@ -83,8 +91,8 @@ record Migration(TopicLayout topics) {
     // Kafka's error, on which the consumer stops.
     private static ApiException notPlain() {
         return Errors.GROUP_ID_NOT_FOUND.exception(
-                "the group's members are no plain consumers, or use a custom assignor; stop them all"
-                        + " before you set group.protocol=consumer");
+                "the group's members are no plain consumers, or use a custom assignor; stop them"
+                        + " all before you set group.protocol=consumer");
     }
 
     /// The subscription for the favourite of a member's `protocols`.
@@ -109,14 +117,16 @@ record Migration(TopicLayout topics) {
     /// The generation of `group`, once it may return to the classic protocol. That protocol knows
     /// only one generation, so it would fence a member that has not reached the group's epoch.
     Optional<Generation.Builder> downgraded(EpochGroup group) {
-        if (!group.isClassic() || !group.members().stream().allMatch(one -> isSettled(group, one))) {
+        if (!group.isClassic()
+                || !group.members().stream().allMatch(one -> isSettled(group, one))) {
             return Optional.empty();
         }
         Generation.Builder generation =
                 Generation.newBuilder()
                         .setNumber(group.epoch())
                         .setProtocolType(ConsumerProtocol.PROTOCOL_TYPE);
-        List<String> offered = List.copyOf(group.members().iterator().next().profile.getClassicProtocolsList());
+        List<String> offered =
+                List.copyOf(group.members().iterator().next().profile.getClassicProtocolsList());
         common(offered, group.members().stream()).findFirst().ifPresent(generation::setProtocol);
         group.members().forEach(member -> generation.addMembers(classic(member)));
         return Optional.of(generation);

@@ -17,7 +17,8 @@ record MixedFormat(Topics topics, Coordinator coordinator, Crowding crowding) {
     /// block. Returns the check to run under the coordinator's lock before the protocols mix.
     Runnable prepare(String name, boolean isClassic) {
         boolean mixes =
-                coordinator.with(led -> led.hasMembers(name) && led.findEpochGroup(name).isPresent() == isClassic);
+                coordinator.with(led ->
+                        led.hasMembers(name) && led.findEpochGroup(name).isPresent() == isClassic);
         if (!mixes) {
             return () -> {
                 throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(); // the group has just changed

@@ -1,7 +1,5 @@
 package proglog.kafka;
 
-import org.apache.kafka.common.requests.ListConfigResourcesRequest;
-import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.util.Set;
@@ -32,6 +30,7 @@ import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -55,6 +54,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import proglog.Deadline;
 import proglog.LogUnavailableException;

@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import proglog.named.v1.GroupEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.junit.jupiter.api.Test;
 import proglog.named.ScriptedGroups;
+import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Roster;
 
 /// Consumers come, go, crash and change their subscriptions, while topics change, responses are
@@ -132,7 +132,8 @@ final class EpochGroupSimulationTest {
             for (Consumer one : consumers) {
                 Optional<EpochMember> member = group().find(one.id);
                 if (now - one.heard >= group().sessionMillis()
-                        || member.filter(known -> known.hasTimedOut(group().sessionMillis(), now)).isPresent()) {
+                        || member.filter(known -> known.hasTimedOut(group().sessionMillis(), now))
+                                .isPresent()) {
                     fence(one);
                 }
             }
@@ -190,7 +191,8 @@ final class EpochGroupSimulationTest {
             EpochGroup group = group();
             group.configure(
                     GroupEntry.newBuilder()
-                            .putSettings("consumer.assignment.interval.ms", seed % 3 == 0 ? "4000" : "0")
+                            .putSettings(
+                                    "consumer.assignment.interval.ms", seed % 3 == 0 ? "4000" : "0")
                             .build());
             Heartbeat heartbeat = Heartbeats.of(request.setInstanceId(one.instance.orElse(null)));
             var response = group.heartbeat(heartbeat, topics, _ -> {}, now);

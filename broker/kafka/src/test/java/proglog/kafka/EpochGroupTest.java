@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import proglog.named.v1.GroupEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.kafka.Heartbeats.assigned;
 import static proglog.kafka.Heartbeats.join;
@@ -15,6 +14,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import proglog.named.v1.GroupEntry;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 import proglog.named.v1.Roster;
@@ -92,11 +92,7 @@ final class EpochGroupTest {
 
         assertThat(send(owning("ann", 2, kept)).memberEpoch()).isEqualTo(3);
         assertThat(send(plain("ann", 2)).memberEpoch()).isEqualTo(3);
-        assertThat(
-                        List.of(
-                                owning("ann", 2, both),
-                                owning("ann", 1, kept),
-                                plain("ann", 4)))
+        assertThat(List.of(owning("ann", 2, both), owning("ann", 1, kept), plain("ann", 4)))
                 .map(this::error)
                 .containsOnly(Errors.FENCED_MEMBER_EPOCH);
         assertThat(error(plain("cy", 3))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);

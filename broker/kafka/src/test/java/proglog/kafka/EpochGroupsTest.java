@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import proglog.named.v1.GroupEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.kafka.Heartbeats.GROUP;
 import static proglog.kafka.Heartbeats.assigned;
@@ -22,6 +21,7 @@ import proglog.named.ScriptedGroups;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
+import proglog.named.v1.GroupEntry;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Member;
 import proglog.named.v1.Recovery;
@@ -238,14 +238,21 @@ final class EpochGroupsTest {
 
     @Test
     void aNewCoordinatorUsesTheSettingsOfAGroupBeforeAnyHeartbeat() {
-        catalogue.getRegistryBuilder().putGroups(GROUP, GroupEntry.newBuilder().putSettings("consumer.session.timeout.ms", "60000").build());
+        catalogue
+                .getRegistryBuilder()
+                .putGroups(
+                        GROUP,
+                        GroupEntry.newBuilder()
+                                .putSettings("consumer.session.timeout.ms", "60000")
+                                .build());
         var _ = send(join("ann", "orders"));
         storeAll();
 
         log.elect(true);
         coordinator.tick();
 
-        assertThat(coordinator.with(led -> led.openEpochGroup(GROUP)).sessionMillis()).isEqualTo(60_000);
+        assertThat(coordinator.with(led -> led.openEpochGroup(GROUP)).sessionMillis())
+                .isEqualTo(60_000);
     }
 
     @Test

@@ -46,7 +46,8 @@ final class MigrationTest {
     private final ScriptedGroups log = new ScriptedGroups();
     private final CatalogueState.Builder catalogue = CatalogueState.newBuilder();
     private final Coordinator coordinator =
-            new Coordinator(new GroupSource(() -> Optional.of(log.store()), catalogue::build, () -> {}));
+            new Coordinator(
+                    new GroupSource(() -> Optional.of(log.store()), catalogue::build, () -> {}));
 
     MigrationTest() {
         ORDERS.forEach(partition -> catalogue.putLogs(partition.getName(), partition));
@@ -62,8 +63,18 @@ final class MigrationTest {
                         .addMembers(
                                 member(OLD)
                                         .setSubscription(subscription)
-                                        .setAssignment(ByteString.copyFrom(ConsumerProtocol.serializeAssignment(assignment))));
-        var _ = log.store().change(1, Group.newBuilder().setName(GROUP).setGeneration(generation).build());
+                                        .setAssignment(
+                                                ByteString.copyFrom(
+                                                        ConsumerProtocol.serializeAssignment(
+                                                                assignment))));
+        var _ =
+                log.store()
+                        .change(
+                                1,
+                                Group.newBuilder()
+                                        .setName(GROUP)
+                                        .setGeneration(generation)
+                                        .build());
         log.commit();
         log.elect(true);
     }
@@ -77,12 +88,15 @@ final class MigrationTest {
     }
 
     private static List<TopicPartition> partitions(int... indexes) {
-        return IntStream.of(indexes).mapToObj(index -> new TopicPartition("orders", index)).toList();
+        return IntStream.of(indexes)
+                .mapToObj(index -> new TopicPartition("orders", index))
+                .toList();
     }
 
     private static ByteString subscription(int... owned) {
         return ByteString.copyFrom(
-                ConsumerProtocol.serializeSubscription(new Subscription(List.of("orders"), null, partitions(owned))));
+                ConsumerProtocol.serializeSubscription(
+                        new Subscription(List.of("orders"), null, partitions(owned))));
     }
 
     private static JoinGroupRequestData request(String id, String protocol, int... owned) {
@@ -92,7 +106,11 @@ final class MigrationTest {
                         .setMemberId(id)
                         .setGroupInstanceId("pod")
                         .setProtocolType("consumer");
-        request.protocols().add(new JoinGroupRequestProtocol().setName(protocol).setMetadata(subscription(owned).toByteArray()));
+        request.protocols()
+                .add(
+                        new JoinGroupRequestProtocol()
+                                .setName(protocol)
+                                .setMetadata(subscription(owned).toByteArray()));
         return request;
     }
 
@@ -104,7 +122,8 @@ final class MigrationTest {
 
     private ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData asked) {
         Heartbeat heartbeat = Heartbeats.of(asked.setServerAssignor("range"));
-        var response = coordinator.with(led -> EpochGroupsApi.serve(led, heartbeat, () -> {})).response();
+        var response =
+                coordinator.with(led -> EpochGroupsApi.serve(led, heartbeat, () -> {})).response();
         storeAll();
         return response;
     }
@@ -114,14 +133,20 @@ final class MigrationTest {
     }
 
     private JoinGroupResponseData rejoin(String id, int... owned) {
-        var response = mixed().join(request(id, "range", owned), (short) 9, member(id).build(), _ -> true);
+        var response =
+                mixed().join(request(id, "range", owned), (short) 9, member(id).build(), _ -> true);
         storeAll();
         return response;
     }
 
     private List<TopicPartition> sync(JoinGroupResponseData joined) {
-        var request = new SyncGroupRequestData().setMemberId(joined.memberId()).setGenerationId(joined.generationId());
-        return ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(mixed().sync(request).assignment())).partitions();
+        var request =
+                new SyncGroupRequestData()
+                        .setMemberId(joined.memberId())
+                        .setGenerationId(joined.generationId());
+        return ConsumerProtocol.deserializeAssignment(
+                        ByteBuffer.wrap(mixed().sync(request).assignment()))
+                .partitions();
     }
 
     private Errors error(Consumer<Coordinator.Term> work) {
@@ -189,11 +214,14 @@ final class MigrationTest {
     void aMemberThatWaitsInARebalanceIsToldToJoinAgain() {
         var second = request("", "range").setGroupInstanceId("other");
         CompletableFuture<JoinGroupResponseData> waiting =
-                coordinator.with(led -> GroupsApi.join(led, second, (short) 9, member("").setInstanceId("other").build()));
+                coordinator.with(led ->
+                        GroupsApi.join(
+                                led, second, (short) 9, member("").setInstanceId("other").build()));
 
         assertThat(assigned(send(join("new", "orders")))).isEmpty();
 
-        assertThat(Errors.forCode(waiting.resultNow().errorCode())).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
+        assertThat(Errors.forCode(waiting.resultNow().errorCode()))
+                .isEqualTo(Errors.REBALANCE_IN_PROGRESS);
         assertThat(mixed().group().members()).hasSize(3);
     }
 
@@ -228,7 +256,9 @@ final class MigrationTest {
 
         assertThat(summary()).isEqualTo("classic PreparingRebalance");
         assertThat(commit(7, 1)).isEqualTo(Errors.NONE);
-        var leading = coordinator.with(led -> GroupsApi.join(led, request(OLD, "range"), (short) 9, member(OLD).build()));
+        var leading =
+                coordinator.with(led ->
+                        GroupsApi.join(led, request(OLD, "range"), (short) 9, member(OLD).build()));
         assertThat(leading.resultNow())
                 .returns(OLD, JoinGroupResponseData::leader)
                 .returns(8, JoinGroupResponseData::generationId);
@@ -236,7 +266,9 @@ final class MigrationTest {
 
     @Test
     void aNewCoordinatorHasTheClassicGroupIfTheUpgradeWasNotStored() {
-        var _ = coordinator.with(led -> EpochGroupsApi.serve(led, Heartbeats.of(join("new", "orders")), () -> {}));
+        var _ =
+                coordinator.with(led ->
+                        EpochGroupsApi.serve(led, Heartbeats.of(join("new", "orders")), () -> {}));
         coordinator.tick();
         coordinator.resign();
         assertThat(summary()).isEqualTo("consumer Reconciling");
@@ -260,7 +292,13 @@ final class MigrationTest {
         Member other = member("").setInstanceId("other").build();
 
         assertThat(List.of(request("", "sticky"), request("", "range").setProtocolType("connect")))
-                .map(one -> error(_ -> mixed().join(one.setGroupInstanceId("other"), (short) 9, other, _ -> true)))
+                .map(one ->
+                        error(_ ->
+                                mixed().join(
+                                                one.setGroupInstanceId("other"),
+                                                (short) 9,
+                                                other,
+                                                _ -> true)))
                 .containsOnly(Errors.INCONSISTENT_GROUP_PROTOCOL);
     }
 
@@ -268,7 +306,8 @@ final class MigrationTest {
     void aClassicMemberGetsNoTopicThatItMayNotSee() {
         var _ = send(join("new", "orders"));
 
-        var joined = mixed().join(request(OLD, "range"), (short) 9, member(OLD).build(), _ -> false);
+        var joined =
+                mixed().join(request(OLD, "range"), (short) 9, member(OLD).build(), _ -> false);
         storeAll();
 
         assertThat(sync(joined)).isEmpty();
@@ -282,13 +321,18 @@ final class MigrationTest {
 
         var _ = heartbeat(OLD, 5);
 
-        assertThat(mixed().group().tick(old.heard + Heartbeats.REBALANCE_MILLIS)).containsExactly(old);
+        assertThat(mixed().group().tick(old.heard + Heartbeats.REBALANCE_MILLIS))
+                .containsExactly(old);
     }
 
     @Test
     void aClassicMemberReturnsToItsOffsetsAfterARecovery() {
         Set<PartitionKey> none = assigned(send(join("new", "orders")));
-        catalogue.putLogs("orders", ORDERS.getFirst().toBuilder().addRecoveries(Recovery.newBuilder().setEpoch(9)).build());
+        catalogue.putLogs(
+                "orders",
+                ORDERS.getFirst().toBuilder()
+                        .addRecoveries(Recovery.newBuilder().setEpoch(9))
+                        .build());
 
         assertThat(heartbeat(OLD, 5)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
 

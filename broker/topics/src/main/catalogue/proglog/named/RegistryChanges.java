@@ -1,12 +1,12 @@
 package proglog.named;
 
-import proglog.named.v1.GroupEntry;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import proglog.named.v1.GroupEntry;
 import proglog.named.v1.NodeEntry;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RegistryChange;

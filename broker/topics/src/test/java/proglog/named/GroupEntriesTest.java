@@ -25,7 +25,8 @@ final class GroupEntriesTest {
 
         Registry wanted = set(set(GroupEntries.changed(full, "g0", Map::clear), "new"), "g1");
 
-        assertThat(RegistryChanges.after(full, RegistryChanges.between(full, wanted), 0)).isEqualTo(wanted);
+        assertThat(RegistryChanges.after(full, RegistryChanges.between(full, wanted), 0))
+                .isEqualTo(wanted);
         assertThat(wanted.getGroupsMap()).containsKey("new").doesNotContainKey("g0");
     }
 }
