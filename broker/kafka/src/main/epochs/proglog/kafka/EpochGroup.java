@@ -98,7 +98,7 @@ final class EpochGroup {
                 .ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
         handover.move(member, heartbeat.epoch(), heartbeat.owned(), topics, now);
         if (!member.knowsAssignment || heartbeat.isFull()) {
-            response.setAssignment(assignment(member));
+            response.setAssignment(member.assignment());
         }
         boolean waits = handover.state(member) == MemberState.UNRELEASED_PARTITIONS;
         GroupSetting interval = GroupSetting.HEARTBEAT_INTERVAL;
@@ -240,19 +240,6 @@ final class EpochGroup {
         member.profile = profile;
         target.doubt();
         unstored.add(member.id());
-    }
-
-    private static Assignment assignment(EpochMember member) {
-        Assignment assignment = new Assignment();
-        PartitionKey.byTopic(member.assigned.keySet())
-                .forEach((topic, indexes) ->
-                        assignment
-                                .topicPartitions()
-                                .add(
-                                        new TopicPartitions()
-                                                .setTopicId(topic)
-                                                .setPartitions(indexes)));
-        return assignment;
     }
 
     private void leave(Heartbeat heartbeat, long now) {

@@ -1,5 +1,7 @@
 package proglog.kafka;
 
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -81,6 +83,20 @@ final class EpochMember {
                 .addAllAssigned(assigned.values())
                 .addAllRevoking(revoking.values())
                 .build();
+    }
+
+    /// The assigned partitions, for a response.
+    Assignment assignment() {
+        Assignment assignment = new Assignment();
+        PartitionKey.byTopic(assigned.keySet())
+                .forEach((topic, indexes) ->
+                        assignment
+                                .topicPartitions()
+                                .add(
+                                        new TopicPartitions()
+                                                .setTopicId(topic)
+                                                .setPartitions(indexes)));
+        return assignment;
     }
 
     Set<PartitionKey> owned() {

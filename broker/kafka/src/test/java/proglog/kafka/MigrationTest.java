@@ -180,10 +180,11 @@ final class MigrationTest {
         assertThat(assigned(send(plain("new", 6)))).isEmpty();
         assertThat(commit(5, 1)).isEqualTo(Errors.NONE);
         log.elect(true);
-        assertThat(sync(rejoin(OLD, 0))).isEqualTo(partitions(0));
+        JoinGroupResponseData joined = rejoin(OLD, 0);
+        assertThat(sync(joined)).isEqualTo(partitions(0));
 
         assertThat(assigned(send(plain("new", 6)))).map(PartitionKey::index).containsExactly(1);
-        assertThat(heartbeat(OLD, 6)).isEqualTo(Errors.NONE);
+        assertThat(heartbeat(OLD, joined.generationId())).isEqualTo(Errors.NONE);
         assertThat(commit(5, 1)).isEqualTo(Errors.ILLEGAL_GENERATION);
         assertThat(summary()).isEqualTo("consumer Stable");
     }
