@@ -1,11 +1,11 @@
 package proglog.oracle;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -89,7 +89,7 @@ final class EpochSteps {
                         dice.<Runnable>of(
                                         this::joinBadly,
                                         this::joinBadly,
-                                        this::joinAsClassic,
+                                        this::joinAsWorker,
                                         this::recreate)
                                 .run();
                 case 5 ->
@@ -142,7 +142,11 @@ final class EpochSteps {
             ignored.add("assignment");
         }
         return (ConsumerGroupHeartbeatResponseData)
-                story.play(request, story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT), "", ignored.toArray(String[]::new));
+                story.play(
+                        request,
+                        story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT),
+                        "",
+                        ignored.toArray(String[]::new));
     }
 
     private Member newcomer(String name) {
@@ -207,7 +211,8 @@ final class EpochSteps {
                         dice.oneIn(8) ? subscription() : before.topics,
                         before.told,
                         dice.oneIn(4) ? before.owned : before.told);
-        boolean differs = rejected.contains(member.id) && story.differences.include("lost responses");
+        boolean differs =
+                rejected.contains(member.id) && story.differences.include("lost responses");
         switch (differs ? 2 + dice.below(6) : dice.below(8)) {
             case 0 -> play(full(member).setMemberEpoch(member.epoch + 1));
             case 1 -> hear(name, before, play(plain(before)));
@@ -255,14 +260,14 @@ final class EpochSteps {
         story.play(request, 1);
     }
 
-    private void joinAsClassic() {
+    private void joinAsWorker() {
         if (state.equals("Empty")) {
             return;
         }
         var request =
                 new JoinGroupRequestData()
                         .setGroupId(group)
-                        .setProtocolType("consumer")
+                        .setProtocolType("connect")
                         .setSessionTimeoutMs(LONG_MILLIS)
                         .setRebalanceTimeoutMs(LONG_MILLIS);
         request.protocols().add(new JoinGroupRequestProtocol().setName("range"));

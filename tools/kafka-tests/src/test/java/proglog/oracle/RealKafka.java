@@ -93,7 +93,6 @@ final class RealKafka implements AutoCloseable {
         group.initial.rebalance.delay.ms=0
         group.consumer.assignment.interval.ms=0
         group.consumer.assignor.offload.enable=false
-        group.consumer.migration.policy=disabled
         broker.session.timeout.ms=600000
         log.initial.task.delay.ms=86400000
         log.cleaner.backoff.ms=86400000
