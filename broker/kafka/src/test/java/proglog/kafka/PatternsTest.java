@@ -73,14 +73,14 @@ final class PatternsTest {
     private void settle() {
         for (int round = 0; round < 4; round++) {
             for (EpochMember member : List.copyOf(group.members())) {
-                send(owning(member.id(), member.epoch, reading.get(member.id())));
+                send(owning(member.id(), member.epoch, reading.getOrDefault(member.id(), Set.of())));
             }
         }
         assertThat(group.state()).isEqualTo("Stable");
     }
 
     private List<String> topicsOf(String member) {
-        return reading.get(member).stream().map(key -> topics.names().get(key.topic())).toList();
+        return reading.getOrDefault(member, Set.of()).stream().map(key -> topics.names().get(key.topic())).toList();
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ final class PatternsTest {
 
         for (int round = 0; round < 4; round++) {
             for (String id : MEMBERS) {
-                send(owning(id, group.member(id, null).epoch, reading.get(id)));
+                send(owning(id, group.member(id, null).epoch, reading.getOrDefault(id, Set.of())));
                 assertThat(topicsOf("bob")).doesNotContain("log-b");
             }
         }
