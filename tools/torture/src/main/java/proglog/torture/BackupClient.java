@@ -49,11 +49,8 @@ final class BackupClient {
         this.pauseMillis = settings.faults().isPresent() ? QUICK_RUN_PAUSE_MILLIS : PAUSE_MILLIS;
         this.random = new Random(settings.seed());
         this.timeout = settings.partitionBudget().extend(TIMEOUT);
-        // A piece of a backup waits about as long as the writers take to fill one. Each partition
-        // has pieces of its own, so with hundreds the pauses are shorter.
-        int hundreds = Math.max(1, settings.partitionBudget().partitions() / 100);
-        int maxPause = (int) settings.timing().longest().toMillis() / 50 / hundreds;
-        this.link = new SlowLink(random, Math.max(1, maxPause), timeout);
+        // A piece of a backup waits about as long as the writers take to fill one.
+        this.link = new SlowLink(random, settings.timing().longest().dividedBy(50), timeout);
         this.context = context;
         this.violations = violations;
     }
