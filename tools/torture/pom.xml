@@ -105,5 +105,25 @@
         <targetPath>proglog/torture</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <!-- the client of JavaMember -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>oldest-client</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.apache.kafka:kafka-clients:${kafka.oldest.version}</artifact>
+              <outputDirectory>${project.build.directory}/oldest</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -7,16 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import proglog.OffsetRange;
 import proglog.agent.Backup;
 import proglog.cli.ProcessControl;
 import proglog.loadbalance.Proglog;
+import proglog.torture.transactions.RestoredTransactions;
+import proglog.torture.transactions.TransactionLoad;
 
 /// A client that takes backups of any node over a slow link, restores each into a node of its own,
-/// and compares that node's logs and groups with what clients got. For one thread only, but for
-/// [#hasRestored].
+/// and compares that node's logs, groups and transactions with what clients got. For one thread
+/// only, but for [#hasRestored].
 final class BackupClient {
 
     private static final String PROMISE = "a backup that was written can be restored";
@@ -56,20 +60,26 @@ final class BackupClient {
     }
 
     /// Takes backups until the run is over. Keeps those that broke a promise.
-    void run() throws IOException, InterruptedException {
+    ///
+    /// @param transactions the transactional clients, once they run
+    void run(Supplier<Optional<TransactionLoad>> transactions)
+            throws IOException, InterruptedException {
         int pause = RETRY_MILLIS;
         for (int number = 1; context.pause(pause); number++) {
             TortureNode node = cluster.voters().get(random.nextInt(cluster.voters().size()));
             Path file = cluster.restored().logFile().resolveSibling(number + ".backup");
             long acknowledged = context.next();
             List<LogLedger.Expected> logs = context.ledger().expected();
+            Optional<RestoredTransactions> committed =
+                    transactions.get().map(TransactionLoad::beforeBackup);
             pause = RETRY_MILLIS;
             if (acknowledged > 0 && write(node, file)) {
                 check(
                         file,
                         "backup %s of %s".formatted(number, node),
                         acknowledged,
-                        logs.stream().filter(LogLedger.Expected::exists).toList());
+                        logs.stream().filter(LogLedger.Expected::exists).toList(),
+                        committed);
                 pause = pauseMillis;
             }
         }
@@ -85,7 +95,14 @@ final class BackupClient {
         long start = context.history().now();
         try (NodeConnections own = NodeConnections.open(List.of(node), credentials)) {
             String summary = Backup.write(ClientInterceptors.intercept(own.channel(1), link), file);
-            context.history().note("backup of %s: %s".formatted(node, summary));
+            context.history()
+                    .note(
+                            "backup of %s, in %s ms: %s"
+                                    .formatted(
+                                            node,
+                                            Duration.ofNanos(context.history().now() - start)
+                                                    .toMillis(),
+                                            summary));
             return true;
         } catch (IOException failure) {
             String why = "backup of %s: %s".formatted(node, failure.getMessage());
@@ -100,7 +117,12 @@ final class BackupClient {
         }
     }
 
-    private void check(Path file, String name, long acknowledged, List<LogLedger.Expected> logs)
+    private void check(
+            Path file,
+            String name,
+            long acknowledged,
+            List<LogLedger.Expected> logs,
+            Optional<RestoredTransactions> transactions)
             throws IOException, InterruptedException {
         TortureNode node = cluster.restored();
         try {
@@ -114,6 +136,11 @@ final class BackupClient {
                 try (Proglog client = Proglog.connect(target, credentials)) {
                     failure = new RestoredLogs(client, context.figures()).compare(logs);
                 }
+            }
+            if (failure.isEmpty() && transactions.isPresent()) {
+                Map<String, Object> client = KafkaClients.settings(cluster, "root");
+                client.put("bootstrap.servers", node.host() + ":" + KafkaClients.PORT);
+                failure = transactions.get().compare(client);
             }
             if (failure.isPresent()) {
                 violations.add(PROMISE, "%s: %s".formatted(name, failure.get()));

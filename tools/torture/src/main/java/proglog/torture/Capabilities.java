@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The kinds of faults that this machine allows. Immutable.
 ///
@@ -51,6 +52,11 @@ record Capabilities(Set<FaultKind.Need> can, List<String> lacks) {
                                     need.name().toLowerCase(Locale.ROOT),
                                     String.join(", ", missing)));
         }
+    }
+
+    /// The same with `more` messages about missing requirements.
+    Capabilities lacking(List<String> more) {
+        return new Capabilities(can, Stream.concat(lacks.stream(), more.stream()).toList());
     }
 
     boolean can(FaultKind.Need need) {

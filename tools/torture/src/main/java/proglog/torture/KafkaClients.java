@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -32,6 +33,7 @@ import proglog.grpc.Parts;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.StoredMessage;
 import proglog.security.TlsFiles;
+import proglog.torture.transactions.Route;
 
 /// Kafka's clients for Java in a run: a producer for each codec, and a group of two consumers. At
 /// the end the topic is read through both Kafka's protocol and gRPC. For many threads.
@@ -52,6 +54,7 @@ final class KafkaClients {
             Duration.ofSeconds(5); // then a client gives a hanging node up
 
     private final Map<String, Object> settings;
+    private final Supplier<Route> routes; // of the producers, and of each member
     private final List<LogLedger.Life> ledgers =
             new ArrayList<>(); // filled before the clients start
     private final LogOperator operator;
@@ -66,11 +69,13 @@ final class KafkaClients {
 
     KafkaClients(
             TortureCluster cluster,
+            Supplier<Route> routes,
             LogOperator operator,
             long seed,
             ClientContext context,
             ViolationLog violations)
             throws IOException {
+        this.routes = routes;
         this.operator = operator;
         this.seed = seed;
         this.context = context;
@@ -142,10 +147,11 @@ final class KafkaClients {
     // The producers take turns, so that each log has all codecs and its numbers still grow.
     private void produce(long pauseMillis) throws InterruptedException {
         List<String> codecs = KafkaRecords.codecs(seed);
-        try (Parts parts = new Parts()) {
+        try (Route route = routes.get();
+                Parts parts = new Parts()) {
             var producers =
                     codecs.stream()
-                            .map(codec -> parts.add(producer(codec), KafkaProducer::close))
+                            .map(codec -> parts.add(producer(route, codec), KafkaProducer::close))
                             .toList();
             for (long number = 0; number % BURST != 0 || context.pause(pauseMillis); number++) {
                 int turn = (int) (number / TURN % codecs.size());
@@ -157,8 +163,8 @@ final class KafkaClients {
         }
     }
 
-    private KafkaProducer<byte[], Long> producer(String codec) {
-        Map<String, Object> own = new HashMap<>(settings);
+    private KafkaProducer<byte[], Long> producer(Route route, String codec) {
+        Map<String, Object> own = new HashMap<>(route.settings());
         own.put("delivery.timeout.ms", (int) PATIENCE.toMillis());
         own.put("max.block.ms", PATIENCE.toMillis());
         own.put("batch.size", BATCH_BYTES);
@@ -191,8 +197,8 @@ final class KafkaClients {
         context.figures().count("records acknowledged to Kafka's producer");
     }
 
-    private KafkaConsumer<byte[], Long> consumer(Map<String, Object> more) {
-        Map<String, Object> own = new HashMap<>(settings);
+    private KafkaConsumer<byte[], Long> consumer(Route route, Map<String, Object> more) {
+        Map<String, Object> own = new HashMap<>(route.settings());
         own.putAll(more);
         own.put("enable.auto.commit", false);
         own.put("auto.offset.reset", "earliest");
@@ -200,7 +206,9 @@ final class KafkaClients {
     }
 
     private void consume() {
-        try (var consumer = consumer(Map.of("group.id", NAME, "session.timeout.ms", 10_000))) {
+        try (Route route = routes.get();
+                var consumer =
+                        consumer(route, Map.of("group.id", NAME, "session.timeout.ms", 10_000))) {
             consumer.subscribe(List.of(NAME));
             while (!isChecked) {
                 ConsumerRecords<byte[], Long> records = consumer.poll(POLL);
@@ -242,7 +250,7 @@ final class KafkaClients {
         List<TopicPartition> place = List.of(new TopicPartition(NAME, partition));
         List<Long> numbers = new ArrayList<>();
         Deadline deadline = Deadline.after(PATIENCE);
-        try (var consumer = consumer(Map.of())) {
+        try (var consumer = consumer(Route.direct(settings), Map.of())) {
             consumer.assign(place);
             long end = consumer.endOffsets(place, PATIENCE).getOrDefault(place.getFirst(), 0L);
             while (numbers.size() < end && !deadline.hasPassed()) {

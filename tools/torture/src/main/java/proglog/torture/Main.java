@@ -16,6 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import proglog.grpc.StatusLine;
+import proglog.torture.transactions.OtherClient;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -94,9 +95,12 @@ public final class Main implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         try (StatusLine progress = StatusLine.onStandardError(err)) {
             Capabilities capabilities = Capabilities.here();
+            TortureSettings asked = change.apply(options.settings());
+            if (asked.hasTransactions()) {
+                capabilities = capabilities.lacking(OtherClient.lacks());
+            }
             capabilities.requireEverything();
             capabilities.lacks().forEach(lack -> err.println("proglog torture: " + lack));
-            TortureSettings asked = change.apply(options.settings());
             Path directory = directory();
             progress.show("archiving the nodes' classes");
             TortureSettings settings = ClassArchive.addTo(asked, directory);

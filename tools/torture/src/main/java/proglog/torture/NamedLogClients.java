@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import proglog.CommitLogException;
 import proglog.logs.v1.LogInfo;
+import proglog.torture.transactions.Brokers;
+import proglog.torture.transactions.OtherClient;
+import proglog.torture.transactions.Route;
 import proglog.torture.transactions.TransactionLoad;
 
 /// The named logs of a run: a [NamedLogWriter] for each, [KafkaClients] with a topic, and an
@@ -34,7 +38,7 @@ final class NamedLogClients {
     private Optional<IdlePartitions> idle = Optional.empty();
     private long startedAt;
     private boolean hasCompactedTopic;
-    private int transactionalPartitions;
+    private volatile Optional<TransactionLoad> transactions = Optional.empty(); // set once
 
     NamedLogClients(
             TortureSettings settings,
@@ -73,7 +77,7 @@ final class NamedLogClients {
             clients.add(name, () -> writer.run(life, 4 * settings.timing().pause().toMillis()));
         }
         var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == first);
-        new KafkaClients(cluster, operator, settings.seed(), context, violations)
+        new KafkaClients(cluster, routes(), operator, settings.seed(), context, violations)
                 .start(clients, 16 * settings.timing().pause().toMillis());
         var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == count());
         clients.add("operator", this::operate);
@@ -112,15 +116,36 @@ final class NamedLogClients {
         }
     }
 
+    /// The transactional clients, once their topics exist. Any thread may ask.
+    Optional<TransactionLoad> transactions() {
+        return transactions;
+    }
+
+    private Brokers brokers() throws IOException {
+        return new Brokers(
+                cluster.voters().stream()
+                        .map(node -> new InetSocketAddress(node.host(), KafkaClients.PORT))
+                        .toList(),
+                KafkaSocket.tls(KafkaClients.settings(cluster, "root")).getSocketFactory());
+    }
+
+    private Supplier<Route> routes() throws IOException {
+        if (!settings.hasTransactions()) {
+            Route direct = Route.direct(KafkaClients.settings(cluster, "root"));
+            return () -> direct;
+        }
+        Brokers brokers = brokers();
+        Random random = new Random(settings.seed());
+        return () -> Route.openLossy(brokers, random, new RunHarness(context, violations));
+    }
+
     private void startTransactions(ClientThreads clients) throws IOException, InterruptedException {
         Map<String, Object> client = KafkaClients.settings(cluster, "root");
         var load =
                 new TransactionLoad(
                         client,
-                        cluster.voters().stream()
-                                .map(node -> new InetSocketAddress(node.host(), KafkaClients.PORT))
-                                .toList(),
-                        KafkaSocket.tls(client).getSocketFactory(),
+                        brokers(),
+                        OtherClient.installed(),
                         new CommittedReplicas(
                                 cluster.voters().stream().map(TortureNode::number).toList(),
                                 context.connections()),
@@ -128,7 +153,7 @@ final class NamedLogClients {
                         settings.seed(),
                         new RunHarness(context, violations));
         load.createTopics();
-        transactionalPartitions = TransactionLoad.PARTITIONS;
+        transactions = Optional.of(load);
         clients.add("transactions", load::run);
         if (!ClusterObserver.await(TortureRun.START, load::hasResults)) {
             violations.add(
@@ -168,14 +193,24 @@ final class NamedLogClients {
                 + settings.goal().partitions()
                 + KafkaClients.PARTITIONS
                 + 1
-                + transactionalPartitions
+                + transactions.map(TransactionLoad::partitions).orElse(0)
                 + idle.map(IdlePartitions::count).orElse(0)
                 + (hasCompactedTopic ? 1 : 0);
     }
 
-    /// Waits until Kafka's group has committed, if it runs, so that a backup has a group to
-    /// compare.
+    /// Waits until Kafka's group and a transaction have committed, if they run, so that a backup
+    /// has them to compare.
     void awaitCommit() throws InterruptedException {
+        if (settings.hasTransactions() && settings.former().isEmpty()) {
+            var _ =
+                    ClusterObserver.await(
+                            TortureRun.START,
+                            () ->
+                                    context.isOver()
+                                            || transactions
+                                                    .filter(TransactionLoad::hasResults)
+                                                    .isPresent());
+        }
         var _ =
                 ClusterObserver.await(
                         TortureRun.START,

@@ -104,6 +104,8 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
         }
         if (hasLogs && mode != Mode.RESTORED) {
             command.add("--admin-open=true"); // for the readiness probe
+        }
+        if (hasLogs && (mode != Mode.RESTORED || settings.hasTransactions())) {
             command.add("--kafka-port=" + KafkaClients.PORT);
         }
         command.addAll(program.options());

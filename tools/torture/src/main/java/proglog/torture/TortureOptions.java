@@ -111,8 +111,10 @@ final class TortureOptions {
     @Option(
             names = "--transactions",
             description =
-                    "Also run Kafka's transactions, delay and repeat their requests, and check"
-                            + " that each input has exactly one result. Needs --logs.")
+                    "Also run Kafka's transactions, delay and repeat requests, lose and delay"
+                        + " responses, and check that each input has exactly one result and each"
+                        + " partition a reader. Needs --logs. The group of librdkafka runs in the"
+                        + " Python of $PROGLOG_PYTHON, or else python3.")
     private boolean hasTransactions;
 
     @Option(

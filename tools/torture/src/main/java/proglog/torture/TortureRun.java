@@ -135,7 +135,7 @@ final class TortureRun {
                     "backups",
                     () -> {
                         named.awaitCommit();
-                        backups.run();
+                        backups.run(named::transactions);
                     });
         }
         boolean goesOn = true;

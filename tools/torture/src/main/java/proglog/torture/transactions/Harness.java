@@ -1,5 +1,6 @@
 package proglog.torture.transactions;
 
+import java.time.Duration;
 import java.util.List;
 
 /// What the transactions need from the run around them. For many threads. Times are nanoseconds
@@ -7,7 +8,16 @@ import java.util.List;
 public interface Harness {
 
     /// A period. Immutable.
-    record Period(long start, long end) {}
+    record Period(long start, long end) {
+
+        /// Its longest part that lies within one of `others`.
+        Duration longestWithin(List<Period> others) {
+            return Duration.ofNanos(
+                    others.stream()
+                            .mapToLong(it -> Math.min(end, it.end()) - Math.max(start, it.start()))
+                            .reduce(0, Math::max));
+        }
+    }
 
     /// The current time.
     long now();

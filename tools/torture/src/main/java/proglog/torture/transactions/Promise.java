@@ -10,6 +10,7 @@ enum Promise {
     SAME_RECORDS("every reader gets all committed records in order"),
     NO_LOST_RESULT("every committed input has a result"),
     NO_DUPLICATE_RESULT("no input has two results"),
+    READERS("each partition has one reader in a group, and each member gets its share"),
     NO_HANGING("the last stable offset moves on"),
     PROGRESS("transactions go on after the faults");
 

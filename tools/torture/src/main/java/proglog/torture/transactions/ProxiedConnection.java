@@ -13,12 +13,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// One connection of a producer, and the proxy's connection to the node for it. One thread passes
-/// the requests and another the responses, so that several requests can be in flight. The
-/// connection ends with its first [RequestFault].
+/// One connection of a client, and the proxy's connection to the node for it. One thread passes the
+/// requests and another the responses, so that several requests can be in flight. The connection
+/// ends with its first [RequestFault] other than a late response.
 final class ProxiedConnection {
 
-    private final Socket producer;
+    private final Socket client;
     private final Socket node;
     private final Proxy.Faults faults;
     private final Responses responses;
@@ -28,25 +28,25 @@ final class ProxiedConnection {
 
     private record Call(RequestHeader header, ByteBuffer request, RequestFault fault) {}
 
-    ProxiedConnection(Socket producer, Socket node, Proxy.Faults faults, Responses responses) {
-        this.producer = producer;
+    ProxiedConnection(Socket client, Socket node, Proxy.Faults faults, Responses responses) {
+        this.client = client;
         this.node = node;
         this.faults = faults;
         this.responses = responses;
     }
 
-    void passRequests() throws IOException {
+    void passRequests() throws IOException, InterruptedException {
         try {
             RequestFault fault;
             do {
-                ByteBuffer request = read(producer);
+                ByteBuffer request = read(client);
                 RequestHeader header = RequestHeader.parse(request.duplicate());
                 fault = faults.choose(header);
                 if (fault.isSentAtOnce()) {
                     write(node, request);
                 }
                 calls.add(Optional.of(new Call(header, request, fault)));
-            } while (fault == RequestFault.NONE);
+            } while (fault.keepsConnection());
         } finally {
             calls.add(Optional.empty());
         }
@@ -56,22 +56,46 @@ final class ProxiedConnection {
         for (var next = calls.take(); next.isPresent(); next = calls.take()) {
             Call call = next.get();
             switch (call.fault()) {
-                case NONE -> write(producer, responses.forProducer(call.header(), read(node)));
-                case LOSE_RESPONSE -> note(call, read(node));
+                case NONE, LOSE_RESPONSE, DELAY_RESPONSE -> {
+                    if (!respond(call, read(node))) {
+                        return;
+                    }
+                }
                 case REPEAT -> repeat(call);
                 case DELAY -> deliverLate(call);
                 case GIVE_UP -> {
-                    write(producer, Responses.demandingAbort(call.request()));
+                    write(client, Responses.demandingAbort(call.request()));
                     deliverLate(call);
                 }
             }
         }
     }
 
+    // Returns whether the client has got the response.
+    private boolean respond(Call asked, ByteBuffer response)
+            throws IOException, InterruptedException {
+        Call call =
+                asked.fault() == RequestFault.NONE
+                                && Responses.hasAssignment(asked.header(), response)
+                        ? new Call(asked.header(), asked.request(), faults.chooseForAssignment())
+                        : asked;
+        if (call.fault() != RequestFault.NONE) {
+            note(call, response);
+        }
+        if (call.fault() == RequestFault.LOSE_RESPONSE) {
+            return false;
+        }
+        if (call.fault() == RequestFault.DELAY_RESPONSE) {
+            faults.awaitLateResponse(call.header());
+        }
+        write(client, responses.forClient(call.header(), response));
+        return true;
+    }
+
     // The repetition of a batch that was rejected would be a late batch, not a duplicate.
     private void repeat(Call call) throws IOException, InterruptedException {
         ByteBuffer response = read(node);
-        write(producer, responses.forProducer(call.header(), response));
+        write(client, responses.forClient(call.header(), response));
         if (call.header().apiKey() != ApiKeys.PRODUCE
                 || errors(call, response).equals(Set.of(Errors.NONE))) {
             deliverLate(call);
@@ -79,8 +103,8 @@ final class ProxiedConnection {
     }
 
     private void deliverLate(Call call) throws IOException, InterruptedException {
-        producer.close();
-        faults.awaitLateDelivery();
+        client.close();
+        faults.awaitLateDelivery(call.header());
         write(node, call.request());
         try {
             note(call, read(node));

@@ -14,8 +14,8 @@ import java.util.Set;
 import javax.net.SocketFactory;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// Stands between producers and the nodes of the run, with a port on the loopback address for each
-/// node. It speaks plain text with the producers, so that it can read their requests. For many
+/// Stands between clients and the nodes of the run, with a port on the loopback address for each
+/// node. It speaks plain text with the clients, so that it can read their requests. For many
 /// threads.
 final class Proxy implements AutoCloseable {
 
@@ -35,10 +35,18 @@ final class Proxy implements AutoCloseable {
     /// Decides what happens to requests. For many threads.
     interface Faults {
 
-        RequestFault choose(RequestHeader header);
+        /// The fault of a request that has just come. It may hold the request up for a moment.
+        RequestFault choose(RequestHeader header) throws InterruptedException;
+
+        /// One of [RequestFault#OF_RESPONSES] or none, for a heartbeat of KIP-848 whose response
+        /// has an assignment.
+        RequestFault chooseForAssignment();
 
         /// Returns when a request that the proxy has kept should reach its node.
-        void awaitLateDelivery() throws InterruptedException;
+        void awaitLateDelivery(RequestHeader header) throws InterruptedException;
+
+        /// Returns when a response that the proxy has kept should reach its client.
+        void awaitLateResponse(RequestHeader header) throws InterruptedException;
 
         void note(String event);
     }
@@ -49,7 +57,7 @@ final class Proxy implements AutoCloseable {
     }
 
     /// @param sockets makes the connections to the nodes
-    /// @param protocol the newest protocol of which the producers learn
+    /// @param protocol the newest protocol of which the clients learn
     Proxy(SocketFactory sockets, Protocol protocol, Faults faults) {
         this.sockets = sockets;
         this.faults = faults;
@@ -66,8 +74,8 @@ final class Proxy implements AutoCloseable {
             ServerSocket port = own(new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
             start(() -> {
                 while (true) {
-                    Socket producer = own(port.accept());
-                    start(() -> serve(producer, node));
+                    Socket client = own(port.accept());
+                    start(() -> serve(client, node));
                 }
             });
             return new InetSocketAddress(port.getInetAddress(), port.getLocalPort());
@@ -76,20 +84,20 @@ final class Proxy implements AutoCloseable {
         }
     }
 
-    private void serve(Socket producer, InetSocketAddress address)
+    private void serve(Socket client, InetSocketAddress address)
             throws IOException, InterruptedException {
-        try (producer;
+        try (client;
                 Socket node = sockets.createSocket()) {
-            producer.setTcpNoDelay(true);
+            client.setTcpNoDelay(true);
             node.setTcpNoDelay(true);
             node.setSoTimeout(RESPONSE_MILLIS);
             node.connect(address, CONNECT_MILLIS);
-            ProxiedConnection connection = new ProxiedConnection(producer, node, faults, responses);
+            ProxiedConnection connection = new ProxiedConnection(client, node, faults, responses);
             start(connection::passRequests);
             connection.passResponses();
         } finally {
             synchronized (this) {
-                open.remove(producer);
+                open.remove(client);
             }
         }
     }
@@ -113,7 +121,7 @@ final class Proxy implements AutoCloseable {
         try {
             work.run();
         } catch (IOException | UncheckedIOException _) {
-            // a node or a producer has gone, and the producer sees a closed connection
+            // a node or a client has gone, and the client sees a closed connection
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {

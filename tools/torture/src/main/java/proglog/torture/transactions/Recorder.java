@@ -48,6 +48,11 @@ final class Recorder {
         harness.count("transactions " + transaction.outcome().name().toLowerCase(Locale.ROOT));
     }
 
+    /// The transactions that have ended.
+    synchronized List<Transaction> transactions() {
+        return List.copyOf(transactions);
+    }
+
     synchronized boolean hasResults() {
         return transactions.stream()
                 .filter(transaction -> transaction.outcome() == Transaction.Outcome.COMMITTED)

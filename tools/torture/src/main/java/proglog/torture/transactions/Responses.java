@@ -5,9 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
@@ -17,16 +20,16 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.ResponseHeader;
 
-/// Makes the responses that a producer gets from a [Proxy]. Immutable.
+/// Makes the responses that a client gets from a [Proxy]. Immutable.
 ///
-/// @param protocol the newest protocol of which the producer learns
+/// @param protocol the newest protocol of which the client learns
 /// @param addresses gives the proxy's address for that of a node
 record Responses(Protocol protocol, UnaryOperator<InetSocketAddress> addresses) {
 
     private static final String FEATURE = "transaction.version";
 
     /// A node's `response`, with the proxy's addresses, and without a feature that is hidden.
-    ByteBuffer forProducer(RequestHeader header, ByteBuffer response) {
+    ByteBuffer forClient(RequestHeader header, ByteBuffer response) {
         ApiMessage data = AbstractResponse.parseResponse(response.duplicate(), header).data();
         switch (data) {
             case MetadataResponseData metadata ->
@@ -38,6 +41,13 @@ record Responses(Protocol protocol, UnaryOperator<InetSocketAddress> addresses) 
                                             (host, port) -> it.setHost(host).setPort(port)));
             case ProduceResponseData produced ->
                     produced.nodeEndpoints()
+                            .forEach(it ->
+                                    redirect(
+                                            it.host(),
+                                            it.port(),
+                                            (host, port) -> it.setHost(host).setPort(port)));
+            case FetchResponseData fetched when !fetched.nodeEndpoints().isEmpty() ->
+                    fetched.nodeEndpoints()
                             .forEach(it ->
                                     redirect(
                                             it.host(),
@@ -65,6 +75,14 @@ record Responses(Protocol protocol, UnaryOperator<InetSocketAddress> addresses) 
             }
         }
         return encode(header, data);
+    }
+
+    /// Whether `response` tells a member of KIP-848 its partitions.
+    static boolean hasAssignment(RequestHeader header, ByteBuffer response) {
+        return header.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
+                && AbstractResponse.parseResponse(response.duplicate(), header).data()
+                        instanceof ConsumerGroupHeartbeatResponseData heartbeat
+                && heartbeat.assignment() != null;
     }
 
     // A response with an error has no address.

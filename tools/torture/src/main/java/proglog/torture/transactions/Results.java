@@ -13,13 +13,30 @@ final class Results {
 
     private Results() {}
 
+    /// Checks groups that have finished.
+    ///
     /// @param writes what the producers have sent
     static List<Promise.Broken> check(
             TransactionHistory.End end, Function<WriteId, Optional<Write>> writes) {
+        return check(end, writes, true);
+    }
+
+    /// Checks groups at any one moment, when the inputs from their offsets on have no result.
+    static List<Promise.Broken> checkMoment(
+            TransactionHistory.End moment, Function<WriteId, Optional<Write>> writes) {
+        return check(moment, writes, false);
+    }
+
+    private static List<Promise.Broken> check(
+            TransactionHistory.End end,
+            Function<WriteId, Optional<Write>> writes,
+            boolean haveFinished) {
         Map<Write.Origin, List<Seen>> results = new HashMap<>();
         for (Seen seen : end.log()) {
-            writes.apply(seen.id())
-                    .flatMap(Write::origin)
+            Topics.groupOf(seen.partition())
+                    .map(group -> new Write.Origin(group, seen.id()))
+                    .or(() -> writes.apply(seen.id()).flatMap(Write::origin))
+                    .filter(origin -> end.offsets().containsKey(origin.group()))
                     .ifPresent(origin ->
                             results.computeIfAbsent(origin, _ -> new ArrayList<>()).add(seen));
         }
@@ -29,13 +46,19 @@ final class Results {
                     for (Seen input : end.log()) {
                         Long offset = offsets.get(input.partition());
                         if (offset != null) {
-                            var own =
-                                    results.getOrDefault(
-                                            new Write.Origin(group, input.id()), List.of());
-                            check(group, offset, input, own).ifPresent(found::add);
+                            List<Seen> own = results.remove(new Write.Origin(group, input.id()));
+                            if (own != null || haveFinished || input.offset() < offset) {
+                                check(group, offset, input, own == null ? List.of() : own)
+                                        .ifPresent(found::add);
+                            }
                         }
                     }
                 });
+        results.forEach((origin, own) ->
+                found.add(
+                        Promise.ATOMICITY.broken(
+                                "%s has the results %s of the missing input %s"
+                                        .formatted(origin.group(), own, origin.input()))));
         return found;
     }
 

@@ -27,10 +27,7 @@ final class StableOffsets {
     private record Hold(TopicPartition partition, long offset, long start, long end) {
 
         Duration within(List<Harness.Period> working) {
-            return Duration.ofNanos(
-                    working.stream()
-                            .mapToLong(it -> Math.min(end, it.end()) - Math.max(start, it.start()))
-                            .reduce(0, Math::max));
+            return new Harness.Period(start, end).longestWithin(working);
         }
     }
 

@@ -20,9 +20,9 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import proglog.Deadline;
 
-/// The two topics of the transactions, and consumers of their committed records. Immutable.
+/// The topics of the transactions, and consumers of their committed records. Immutable.
 ///
-/// @param settings those of a client that talks to the nodes directly
+/// @param settings those of a client
 record Topics(Map<String, Object> settings) {
 
     static final String INPUT = "inputs";
@@ -31,6 +31,8 @@ record Topics(Map<String, Object> settings) {
     static final List<TopicPartition> COMPACTED = partitions("compacted-inputs", 12);
     static final List<TopicPartition> ALL =
             Stream.of(INPUTS, RESULTS, COMPACTED).flatMap(List::stream).toList();
+
+    private static final String RESULTS_OF = "results-of-";
 
     static final Duration POLL = Duration.ofMillis(200);
     static final Duration CALL = Duration.ofSeconds(5);
@@ -48,15 +50,30 @@ record Topics(Map<String, Object> settings) {
         return COMPACTED.get(Math.floorMod(turn, COMPACTED.size()));
     }
 
+    /// Where the group of an [OtherClient] writes the value of each input.
+    static TopicPartition resultsOf(String group) {
+        return new TopicPartition(RESULTS_OF + group, 0);
+    }
+
+    /// The group whose [#resultsOf] are in `partition`, if there is one.
+    static Optional<String> groupOf(TopicPartition partition) {
+        return Optional.of(partition.topic())
+                .filter(topic -> topic.startsWith(RESULTS_OF))
+                .map(topic -> topic.substring(RESULTS_OF.length()));
+    }
+
     private static List<TopicPartition> partitions(String topic, int count) {
         return IntStream.range(0, count).mapToObj(i -> new TopicPartition(topic, i)).toList();
     }
 
-    void create() throws IOException, InterruptedException {
+    void create(List<String> otherGroups) throws IOException, InterruptedException {
         try (Admin admin = Admin.create(settings)) {
             create(admin, INPUTS, KEEPS);
             create(admin, RESULTS, KEEPS);
             create(admin, COMPACTED, COMPACTS);
+            for (String group : otherGroups) {
+                create(admin, List.of(resultsOf(group)), KEEPS);
+            }
         }
     }
 
@@ -109,6 +126,18 @@ record Topics(Map<String, Object> settings) {
             }
         }
         return Optional.empty();
+    }
+
+    /// The [#offsets] of those of `groups` that tell them before the `deadline`.
+    Map<String, Map<TopicPartition, Long>> offsets(
+            List<String> groups, Deadline deadline, Recorder recorder) {
+        Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
+        for (String group : groups) {
+            do {
+                offsets(group, recorder).ifPresent(told -> offsets.put(group, told));
+            } while (!offsets.containsKey(group) && !deadline.hasPassed());
+        }
+        return offsets;
     }
 
     /// The stable offsets of `group` in the inputs, with 0 for none; empty if the call fails.

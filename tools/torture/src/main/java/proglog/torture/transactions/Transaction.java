@@ -1,6 +1,7 @@
 package proglog.torture.transactions;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// What a producer did in one transaction, and what the producer was told. Immutable.
@@ -27,6 +28,11 @@ record Transaction(
 
     Transaction {
         writes = List.copyOf(writes);
+    }
+
+    /// Its write at `index`, if it has so many.
+    Optional<Write> write(int index) {
+        return index < writes.size() ? Optional.of(writes.get(index)) : Optional.empty();
     }
 
     @Override

@@ -42,7 +42,7 @@ final class TransactionChecker {
         Stream.of(
                         history.readers().values().stream().flatMap(List::stream),
                         history.consumed().stream(),
-                        history.end().stream().flatMap(end -> end.log().stream()))
+                        history.end().stream().flatMap(end -> end.written().stream()))
                 .flatMap(reads -> reads)
                 .forEach(this::checkRead);
     }
@@ -69,9 +69,7 @@ final class TransactionChecker {
 
     private Optional<Write> write(WriteId id) {
         return Optional.ofNullable(transactions.get(id.transaction()))
-                .map(Transaction::writes)
-                .filter(writes -> id.index() < writes.size())
-                .map(writes -> writes.get(id.index()));
+                .flatMap(transaction -> transaction.write(id.index()));
     }
 
     // A commit that races with the successor's start may win.
@@ -95,14 +93,14 @@ final class TransactionChecker {
 
     private void checkEnd(TransactionHistory.End end) {
         Map<WriteId, Seen> stored = new HashMap<>();
-        for (Seen seen : end.log()) {
+        for (Seen seen : end.written()) {
             Seen first = stored.putIfAbsent(seen.id(), seen);
             if (first != null) {
                 found.add(Promise.SENT_ONCE.broken("%s repeats %s".formatted(seen, first)));
             }
         }
         history.transactions().forEach(transaction -> checkWhole(transaction, stored));
-        Map<TopicPartition, List<Seen>> log = byPartition(end.log());
+        Map<TopicPartition, List<Seen>> log = byPartition(end.written());
         history.readers().forEach((reader, got) -> checkReader(reader, got, log));
         history.consumed().stream()
                 .filter(seen -> !stored.containsKey(seen.id()))

@@ -27,5 +27,11 @@ record TransactionHistory(
     ///
     /// @param log the committed records of all partitions
     /// @param offsets the committed offsets of each group; 0 stands for none
-    record End(List<Seen> log, Map<String, Map<TopicPartition, Long>> offsets) {}
+    record End(List<Seen> log, Map<String, Map<TopicPartition, Long>> offsets) {
+
+        /// The records of the [Transaction]s: the log without the results of [OtherClient]s.
+        List<Seen> written() {
+            return log.stream().filter(seen -> Topics.groupOf(seen.partition()).isEmpty()).toList();
+        }
+    }
 }

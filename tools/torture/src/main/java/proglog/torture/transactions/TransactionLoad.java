@@ -1,7 +1,6 @@
 package proglog.torture.transactions;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -13,16 +12,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.SocketFactory;
 import org.apache.kafka.common.TopicPartition;
 import proglog.Deadline;
 
 /// The transactional clients of a run, from their start to the check of their history. For one
 /// thread at a time.
 public final class TransactionLoad {
-
-    /// The number of partitions that [#createTopics] adds to the cluster.
-    public static final int PARTITIONS = Topics.ALL.size();
 
     private static final int WRITERS_PER_PROTOCOL = 2;
     private static final int MOST_WRITES = 8; // to the inputs, in a writer's transaction
@@ -34,8 +29,10 @@ public final class TransactionLoad {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Topics topics;
-    private final List<InetSocketAddress> nodes;
-    private final SocketFactory sockets;
+    private final Brokers brokers;
+    private final List<OtherClient> others;
+    private final List<String> groups;
+    private final List<TopicPartition> partitions;
     private final Replicas replicas;
     private final Duration pause;
     private final Random random;
@@ -45,21 +42,28 @@ public final class TransactionLoad {
     /// Starts nothing yet.
     ///
     /// @param settings those of a client that talks to the nodes directly
-    /// @param nodes the addresses of the nodes' Kafka ports
-    /// @param sockets makes connections to those ports
+    /// @param others the clients that each run a further group
     /// @param replicas reads each node's own replicas
     /// @param pause the average time for which a transaction stays open and idle
     public TransactionLoad(
             Map<String, Object> settings,
-            List<InetSocketAddress> nodes,
-            SocketFactory sockets,
+            Brokers brokers,
+            List<OtherClient> others,
             Replicas replicas,
             Duration pause,
             long seed,
             Harness harness) {
         this.topics = new Topics(Map.copyOf(settings));
-        this.nodes = List.copyOf(nodes);
-        this.sockets = sockets;
+        this.brokers = brokers;
+        this.others = List.copyOf(others);
+        this.groups =
+                Stream.concat(Transformer.GROUPS.stream(), others.stream().map(OtherClient::group))
+                        .toList();
+        this.partitions =
+                Stream.concat(
+                                Topics.ALL.stream(),
+                                others.stream().map(OtherClient::group).map(Topics::resultsOf))
+                        .toList();
         this.replicas = replicas;
         this.pause = pause;
         this.random = new Random(seed);
@@ -69,18 +73,28 @@ public final class TransactionLoad {
 
     /// Creates the topics of the inputs and of the results, and the compacted topic.
     public void createTopics() throws IOException, InterruptedException {
-        topics.create();
+        topics.create(others.stream().map(OtherClient::group).toList());
+    }
+
+    /// The number of partitions that [#createTopics] adds to the cluster.
+    public int partitions() {
+        return partitions.size();
+    }
+
+    /// The check of a backup that begins after this call. Any thread may ask.
+    public RestoredTransactions beforeBackup() {
+        return new RestoredTransactions(partitions, groups, recorder);
     }
 
     /// Runs the clients until the faults are over, lets them finish, and reports each violation.
     public void run() throws IOException, InterruptedException {
-        var faults = new RequestFaults(fork(), pause.multipliedBy(3), harness);
+        var faults = RequestFaults.ofAll(fork(), pause.multipliedBy(3), harness);
         Map<Integer, ReplicaScans> scans = new TreeMap<>();
         replicas.nodes()
                 .forEach(node -> scans.put(node, new ReplicaScans(replicas, node, recorder)));
         Optional<TransactionHistory.End> end;
-        try (Proxy old = new Proxy(sockets, Protocol.OLD, faults);
-                Proxy current = new Proxy(sockets, Protocol.KIP_890, faults);
+        try (Proxy old = new Proxy(brokers.sockets(), Protocol.OLD, faults);
+                Proxy current = new Proxy(brokers.sockets(), Protocol.KIP_890, faults);
                 OffsetWatch watch = OffsetWatch.connect(topics, recorder);
                 Crew readers = new Crew(harness);
                 Crew transformers = new Crew(harness);
@@ -95,13 +109,18 @@ public final class TransactionLoad {
                     (node, own) -> readers.start("scans of node " + node, () -> own.run(readers)));
             startProducers("old", old, writers, transformers);
             startProducers("new", current, writers, transformers);
+            for (OtherClient client : others) {
+                var own = RequestFaults.ofAll(fork(), pause.multipliedBy(3), harness);
+                var group = new OtherGroup(client, brokers, own, fork(), harness);
+                transformers.start("the group " + client.group(), () -> group.run(transformers));
+            }
             writers.finish();
             awaitResults(watch);
             transformers.finish();
             end = readEnd(watch);
             readers.finish();
         }
-        end.ifPresent(last -> requireWhole(scans, last.log()));
+        end.ifPresent(last -> requireWhole(scans, last.written()));
         for (Protocol protocol : Protocol.values()) {
             if (!faults.hasSeen(protocol)) {
                 violated(Promise.PROGRESS, "no producer has run a transaction " + protocol.words());
@@ -153,31 +172,21 @@ public final class TransactionLoad {
         }
         for (String group : Transformer.GROUPS) {
             Application member = application(prefix + "-" + group, proxy, transformers);
-            Transformer transformer = new Transformer(group, member, topics, fork(), recorder);
+            Transformer transformer =
+                    new Transformer(
+                            group,
+                            member,
+                            new Topics(Route.through(proxy, brokers)),
+                            fork(),
+                            recorder);
             transformers.start(member.name(), () -> transformer.run(transformers));
         }
     }
 
     private Application application(String name, Proxy proxy, Crew crew) {
-        List<String> servers =
-                nodes.stream()
-                        .map(proxy::open)
-                        .map(own -> own.getAddress().getHostAddress() + ":" + own.getPort())
-                        .toList();
-        Map<String, Object> settings =
-                Map.of(
-                        "bootstrap.servers",
-                        servers,
-                        "request.timeout.ms",
-                        (int) Topics.CALL.toMillis(),
-                        "metadata.max.age.ms",
-                        Topics.CALL.toMillis(),
-                        "metric.reporters",
-                        List.of(),
-                        "batch.size",
-                        SMALL_BYTES,
-                        "compression.type",
-                        CODECS.get(random.nextInt(CODECS.size())));
+        Map<String, Object> settings = new HashMap<>(Route.through(proxy, brokers));
+        settings.put("batch.size", SMALL_BYTES);
+        settings.put("compression.type", CODECS.get(random.nextInt(CODECS.size())));
         return new Application(name, settings, pause, fork(), recorder, crew);
     }
 
@@ -214,7 +223,7 @@ public final class TransactionLoad {
                 .orElse(List.of())
                 .forEach(input -> needed.put(input.partition(), input.offset() + 1));
         Deadline deadline = Deadline.after(PATIENCE);
-        for (String group : Transformer.GROUPS) {
+        for (String group : groups) {
             var _ = deadline.poll(Topics.POLL, () -> hasReached(group, needed));
         }
     }
@@ -236,17 +245,13 @@ public final class TransactionLoad {
 
     private Optional<TransactionHistory.End> readEnd(OffsetWatch watch)
             throws InterruptedException {
-        Optional<List<Seen>> log = read(Topics.ALL, watch);
+        Optional<List<Seen>> log = read(partitions, watch);
         if (log.isEmpty()) {
             violated(Promise.PROGRESS, "read_committed does not reach the ends of the topics");
             return Optional.empty();
         }
-        Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
-        Deadline deadline = Deadline.after(StableOffsets.LIMIT);
-        for (String group : Transformer.GROUPS) {
-            do {
-                topics.offsets(group, recorder).ifPresent(told -> offsets.put(group, told));
-            } while (!offsets.containsKey(group) && !deadline.hasPassed());
+        var offsets = topics.offsets(groups, Deadline.after(StableOffsets.LIMIT), recorder);
+        for (String group : groups) {
             if (!offsets.containsKey(group)) {
                 violated(Promise.PROGRESS, "the group %s has no stable offsets".formatted(group));
             }

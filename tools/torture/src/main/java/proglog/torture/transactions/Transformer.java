@@ -70,9 +70,8 @@ final class Transformer implements ConsumerRebalanceListener {
                 ConsumerRecords<String, String> inputs = consumer.poll(Topics.POLL);
                 if (!inputs.isEmpty()) {
                     left--;
-                    if (!transform(inputs, consumer)) {
-                        rewind(consumer, crew);
-                    }
+                    transform(inputs, consumer);
+                    rewind(consumer, crew);
                 }
             }
         } catch (InterruptException interrupt) {
@@ -91,6 +90,7 @@ final class Transformer implements ConsumerRebalanceListener {
         own.put("group.protocol", group);
         own.put("client.id", application.name());
         own.put("max.poll.records", 50);
+        own.put("fetch.max.wait.ms", 100); // a seek waits for the fetch in flight
         if (group.equals("classic")) {
             own.put("session.timeout.ms", 10_000);
             own.put("heartbeat.interval.ms", 1_000);
@@ -98,7 +98,7 @@ final class Transformer implements ConsumerRebalanceListener {
         return own;
     }
 
-    private boolean transform(
+    private void transform(
             ConsumerRecords<String, String> inputs, KafkaConsumer<String, String> consumer)
             throws InterruptedException {
         var offsets = new ProducerSession.Offsets(inputs.nextOffsets(), consumer.groupMetadata());
@@ -109,14 +109,13 @@ final class Transformer implements ConsumerRebalanceListener {
             TopicPartition to = Topics.RESULTS.get(random.nextInt(Topics.RESULTS.size()));
             results.add(Write.result(to, group, seen.id()));
         }
-        boolean isCommitted = application.transact(results, Optional.of(offsets));
-        if (isCommitted) {
+        if (application.transact(results, Optional.of(offsets))) {
             recorder.harness().count("transactions committed with offsets of the group " + group);
         }
-        return isCommitted;
     }
 
     // Only the committed offsets tell whether a transaction with an unknown outcome has happened.
+    // After a commit, too: offsets that a late request has changed then lose or repeat results.
     private void rewind(KafkaConsumer<String, String> consumer, Crew crew)
             throws InterruptedException {
         while (!crew.isStopping()) {

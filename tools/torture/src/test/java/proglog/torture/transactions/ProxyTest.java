@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import javax.net.SocketFactory;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -57,11 +59,25 @@ final class ProxyTest {
                 new Proxy.Faults() {
                     @Override
                     public RequestFault choose(RequestHeader header) {
+                        return header.apiKey() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
+                                ? RequestFault.NONE
+                                : fault;
+                    }
+
+                    @Override
+                    public RequestFault chooseForAssignment() {
                         return fault;
                     }
 
                     @Override
-                    public void awaitLateDelivery() throws InterruptedException {
+                    public void awaitLateResponse(RequestHeader header)
+                            throws InterruptedException {
+                        late.await();
+                    }
+
+                    @Override
+                    public void awaitLateDelivery(RequestHeader header)
+                            throws InterruptedException {
                         late.await();
                     }
 
@@ -104,6 +120,40 @@ final class ProxyTest {
                     assertThat(read(node)).isEqualTo(REQUEST);
                     write(node, RESPONSE);
                     assertClosed(producer);
+                });
+    }
+
+    @Test
+    void holdsAResponseBackWhileFurtherRequestsPass() throws IOException {
+        with(
+                RequestFault.DELAY_RESPONSE,
+                (producer, node) -> {
+                    write(producer, REQUEST);
+                    assertThat(read(node)).isEqualTo(REQUEST);
+                    write(node, RESPONSE);
+                    write(producer, REQUEST);
+                    assertThat(read(node)).isEqualTo(REQUEST);
+                    assertThat(producer.getInputStream().available()).isZero();
+                    late.countDown();
+                    assertThat(read(producer)).isEqualTo(RESPONSE);
+                });
+    }
+
+    @Test
+    void picksTheHeartbeatWhoseResponseHasAnAssignment() throws IOException {
+        RequestHeader header = header(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1);
+        ByteBuffer heartbeat = encode(header, new ConsumerGroupHeartbeatRequestData());
+        var response = new ConsumerGroupHeartbeatResponseData();
+        with(
+                RequestFault.LOSE_RESPONSE,
+                (member, node) -> {
+                    write(member, heartbeat);
+                    write(node, Responses.encode(header, response));
+                    assertThat(read(member)).isEqualTo(Responses.encode(header, response));
+                    write(member, heartbeat);
+                    response.setAssignment(new ConsumerGroupHeartbeatResponseData.Assignment());
+                    write(node, Responses.encode(header, response));
+                    assertClosed(member);
                 });
     }
 
@@ -157,10 +207,12 @@ final class ProxyTest {
     }
 
     @Test
-    void delaysABatchOnlyWithKip890AndAnEndWithBothProtocols() {
+    void forcesAnAbortOnlyWithKip890AndDelaysRequestsOfBothProtocols() {
         assertThat(RequestFault.coveredFor(header(ApiKeys.PRODUCE, 11)))
-                .isNotEmpty()
-                .allMatch(RequestFault::isSentAtOnce);
+                .contains(RequestFault.DELAY)
+                .doesNotContain(RequestFault.GIVE_UP);
+        assertThat(RequestFault.coveredFor(header(ApiKeys.TXN_OFFSET_COMMIT, 3)))
+                .contains(RequestFault.DELAY);
         assertThat(RequestFault.coveredFor(header(ApiKeys.PRODUCE, 12)))
                 .contains(RequestFault.GIVE_UP);
         assertThat(RequestFault.coveredFor(header(ApiKeys.END_TXN, 4)))
@@ -177,7 +229,7 @@ final class ProxyTest {
                         node ->
                                 new InetSocketAddress(
                                         InetAddress.getLoopbackAddress(), node.getPort() + 1));
-        ByteBuffer passed = responses.forProducer(header, Responses.encode(header, response));
+        ByteBuffer passed = responses.forClient(header, Responses.encode(header, response));
         return type.cast(AbstractResponse.parseResponse(passed, header).data());
     }
 

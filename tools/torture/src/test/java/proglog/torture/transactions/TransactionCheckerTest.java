@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import proglog.torture.transactions.Transaction.Outcome;
@@ -271,5 +272,63 @@ final class TransactionCheckerTest {
         samples.add(new OffsetSample(LEFT, Duration.ofMinutes(1).toNanos(), 1, 0));
 
         assertThat(broken(Optional.empty())).containsExactly(NO_HANGING);
+    }
+
+    @Test
+    void findsALostAndADuplicatedResultOfAnotherClient() {
+        Seen input = committedInput();
+        offsets.put("librdkafka", Map.of(LEFT, 1L));
+        assertThat(broken()).containsExactly(Promise.NO_LOST_RESULT);
+
+        log.add(new Seen(Topics.resultsOf("librdkafka"), 0, input.id(), LATER));
+        assertThat(broken()).isEmpty();
+
+        log.add(new Seen(Topics.resultsOf("librdkafka"), 1, input.id(), LATER));
+        assertThat(broken()).containsExactly(Promise.NO_DUPLICATE_RESULT);
+    }
+
+    private List<String> wrongInBackup(Long... acknowledged) {
+        return RestoredTransactions.check(
+                new TransactionHistory.End(log, offsets), ends, transactions, Set.of(acknowledged));
+    }
+
+    @Test
+    void aBackupMayLackOnlyWholeTransactionsThatWereNotAcknowledgedBefore() {
+        log.addAll(writeBoth(COMMITTED));
+        List<Seen> later = writeBoth(COMMITTED);
+        assertThat(wrongInBackup(0L)).isEmpty();
+        assertThat(wrongInBackup(0L, 1L)).singleElement().asString().contains("0 of its 2 writes");
+
+        log.add(later.getFirst());
+        assertThat(wrongInBackup(0L)).singleElement().asString().contains("1 of its 2 writes");
+
+        log.add(later.getLast());
+        log.addAll(writeBoth(ABORTED));
+        assertThat(wrongInBackup(0L)).singleElement().asString().contains("ABORTED");
+    }
+
+    @Test
+    void aBackupHasAResultExactlyIfItHasItsOffsetAndItsInput() {
+        Seen input = committedInput();
+        List<Seen> result = transform(COMMITTED, "app", input);
+        offsets.put("app", Map.of(LEFT, 0L));
+        assertThat(wrongInBackup()).isEmpty();
+
+        log.addAll(result);
+        assertThat(wrongInBackup()).singleElement().asString().contains("the offset 0");
+
+        offsets.put("app", Map.of(LEFT, 1L));
+        assertThat(wrongInBackup()).isEmpty();
+
+        log.removeAll(result);
+        assertThat(wrongInBackup()).singleElement().asString().endsWith("the results []");
+
+        log.addAll(result);
+        log.remove(input);
+        ends.remove(LEFT);
+        assertThat(wrongInBackup())
+                .satisfiesExactly(
+                        one -> assertThat(one).contains("beyond the end of inputs-0"),
+                        one -> assertThat(one).contains("of the missing input"));
     }
 }
