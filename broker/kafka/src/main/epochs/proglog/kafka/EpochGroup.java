@@ -93,10 +93,13 @@ final class EpochGroup {
         hear(member, topics, room, now);
         heartbeat
                 .owned()
-                .ifPresent(own -> member.knowsAssignment = own.equals(member.assigned.keySet()));
+                .ifPresent(own -> {
+                    member.reported = Optional.of(own);
+                    member.knowsAssignment = own.equals(member.assigned.keySet());
+                });
         handover.move(member, heartbeat.epoch(), heartbeat.owned(), topics, now);
         if (!member.knowsAssignment || heartbeat.isFull()) {
-            response.setAssignment(member.assignment());
+            response.setAssignment(member.nextAssignment());
         }
         boolean waits = handover.state(member) == MemberState.UNRELEASED_PARTITIONS;
         GroupSetting interval = GroupSetting.HEARTBEAT_INTERVAL;

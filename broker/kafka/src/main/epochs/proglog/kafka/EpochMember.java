@@ -28,6 +28,8 @@ final class EpochMember {
     final Map<PartitionKey, Ownership> assigned = new HashMap<>();
     final Map<PartitionKey, Ownership> revoking = new HashMap<>();
     boolean knowsAssignment; // the client has acknowledged it to this coordinator
+    Optional<Set<PartitionKey>> reported = Optional.empty(); // what it has last acknowledged
+    private boolean hasRepeatedGrant; // in the last response
     long heard;
     long revokingSince;
     OptionalLong calledAt = OptionalLong.empty(); // when a classic member was told to rejoin
@@ -85,10 +87,27 @@ final class EpochMember {
                 .build();
     }
 
-    /// The assigned partitions, for a response.
+    /// The assignment for the next response.
+    ///
+    /// A client acknowledges only an assignment that differs from its own. If it has missed the
+    /// grant of the partitions that it must now give up, it would never release them. So every
+    /// other response repeats that grant, until the client says what it has.
+    Assignment nextAssignment() {
+        hasRepeatedGrant =
+                !hasRepeatedGrant
+                        && !revoking.isEmpty()
+                        && reported.equals(Optional.of(assigned.keySet()));
+        return assignment(hasRepeatedGrant ? owned() : assigned.keySet());
+    }
+
+    /// The assigned partitions.
     Assignment assignment() {
+        return assignment(assigned.keySet());
+    }
+
+    private static Assignment assignment(Set<PartitionKey> partitions) {
         Assignment assignment = new Assignment();
-        PartitionKey.byTopic(assigned.keySet())
+        PartitionKey.byTopic(partitions)
                 .forEach((topic, indexes) ->
                         assignment
                                 .topicPartitions()

@@ -232,16 +232,27 @@ final class EpochGroupSimulationTest {
                     .isEqualTo(stored.size());
         }
 
+        private void requireNoTimeout(long time) {
+            assertThat(consumers.stream().flatMap(one -> group().find(one.id).stream()))
+                    .as("seed %s", seed)
+                    .noneMatch(member ->
+                            !member.isSilent(group().sessionMillis(), time)
+                                    && member.hasTimedOut(group().sessionMillis(), time));
+        }
+
         void requireConvergence() {
             Set<String> instances = new HashSet<>();
             consumers.removeIf(one -> one.instance.filter(id -> !instances.add(id)).isPresent());
-            for (int round = 0; round < 16; round++) {
+            for (int round = 0; round < 40; round++) {
                 for (Consumer one : consumers) {
                     adopt(one);
                     heartbeat(one, false);
                     requireSingleOwners();
                 }
-                pass(5000);
+                if (round >= 6) { // a revocation that began among the faults may time out before
+                    requireNoTimeout(now + 2000);
+                }
+                pass(2000);
             }
             int subscribed =
                     consumers.stream()

@@ -114,6 +114,23 @@ final class EpochGroupTest {
     }
 
     @Test
+    void repeatsALostGrantThatIsRevokedSoThatItsMemberHasSomethingToAcknowledge() {
+        Set<PartitionKey> kept = beginRebalance();
+        var _ = send(owning("ann", 2, kept));
+        var _ = send(plain("bob", Heartbeat.LEAVES));
+        assertThat(assigned(send(plain("ann", 3)))).as("the lost response").isEqualTo(both);
+        var _ = send(join("bob", "orders"));
+
+        assertThat(assigned(send(plain("ann", 3)))).isEqualTo(both);
+        assertThat(assigned(send(plain("ann", 4)))).as("if it had the grant").isEqualTo(kept);
+        assertThat(assigned(send(owning("ann", 4, both)))).isEqualTo(kept);
+        assertThat(assigned(send(plain("ann", 4)))).isEqualTo(kept);
+        var _ = send(owning("ann", 4, kept));
+
+        assertThat(assigned(send(plain("bob", 5)))).hasSize(1).doesNotContainAnyElementsOf(kept);
+    }
+
+    @Test
     void keepsAMemberThatHasMissedSeveralEpochs() {
         for (int partitions = 3; partitions <= 5; partitions++) {
             topics = Heartbeats.topics(Map.of("orders", partitions));
