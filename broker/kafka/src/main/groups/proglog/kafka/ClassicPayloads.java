@@ -20,6 +20,10 @@ record ClassicPayloads(TopicLayout topics) {
 
     private static final short OLDEST = 0; // every client reads this version
 
+    // librdkafka copies a member's data from its subscription into its assignment.
+    private static final Set<String> STANDARD =
+            Set.of("range", "roundrobin", "sticky", "cooperative-sticky");
+
     /// Empty if `bytes` are not a consumer's subscription.
     static Optional<Subscription> subscription(ByteString bytes) {
         try {
@@ -40,8 +44,8 @@ record ClassicPayloads(TopicLayout topics) {
         return keys(subscription.ownedPartitions());
     }
 
-    /// Empty if `assignment` is not a consumer's, or has data of a custom assignor.
-    Optional<Set<PartitionKey>> assigned(ByteString assignment) {
+    /// Empty if `assignment` is not a consumer's, or has data of a custom `assignor`.
+    Optional<Set<PartitionKey>> assigned(ByteString assignment, String assignor) {
         if (assignment.isEmpty()) {
             return Optional.of(Set.of());
         }
@@ -50,7 +54,10 @@ record ClassicPayloads(TopicLayout topics) {
                     ConsumerProtocol.deserializeAssignment(assignment.asReadOnlyByteBuffer());
             ByteBuffer custom = decoded.userData();
             return Optional.of(keys(decoded.partitions()))
-                    .filter(_ -> custom == null || !custom.hasRemaining());
+                    .filter(_ ->
+                            custom == null
+                                    || !custom.hasRemaining()
+                                    || STANDARD.contains(assignor));
         } catch (RuntimeException _) {
             return Optional.empty();
         }

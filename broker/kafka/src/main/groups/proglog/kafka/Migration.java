@@ -58,7 +58,8 @@ record Migration(TopicLayout topics) {
             Subscription subscription =
                     subscription(seat.protocols).orElseThrow(Migration::notPlain);
             Set<PartitionKey> assigned =
-                    payloads.assigned(seat.member.getAssignment()).orElseThrow(Migration::notPlain);
+                    payloads.assigned(seat.member.getAssignment(), generation.getProtocol())
+                            .orElseThrow(Migration::notPlain);
             subscriptions.put(
                     roster.addMembersBuilder()
                             .mergeFrom(

@@ -55,11 +55,15 @@ final class MigrationTest {
     }
 
     private void storeClassic(ByteString subscription, Assignment assignment) {
+        storeClassic(subscription, assignment, "range");
+    }
+
+    private void storeClassic(ByteString subscription, Assignment assignment, String assignor) {
         var generation =
                 Generation.newBuilder()
                         .setNumber(5)
                         .setProtocolType("consumer")
-                        .setProtocol("range")
+                        .setProtocol(assignor)
                         .addMembers(
                                 member(OLD)
                                         .setSubscription(subscription)
@@ -280,8 +284,18 @@ final class MigrationTest {
     }
 
     @Test
+    void theDataThatLibrdkafkasStickyAssignorLeavesInAnAssignmentIsNoObstacle() {
+        var assignment = new Assignment(partitions(0, 1), ByteBuffer.allocate(4));
+        storeClassic(subscription(), assignment, "cooperative-sticky");
+
+        assertThat(error(_ -> send(join("new", "orders")))).isEqualTo(Errors.NONE);
+        assertThat(summary()).startsWith("consumer");
+    }
+
+    @Test
     void aGroupWithACustomAssignorStaysAsItIs() {
-        storeClassic(subscription(), new Assignment(partitions(0, 1), ByteBuffer.allocate(4)));
+        storeClassic(
+                subscription(), new Assignment(partitions(0, 1), ByteBuffer.allocate(4)), "stream");
 
         assertThat(error(_ -> send(join("new", "orders")))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
         assertThat(summary()).isEqualTo("classic Stable");
