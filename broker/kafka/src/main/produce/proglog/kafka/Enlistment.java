@@ -72,6 +72,12 @@ final class Enlistment {
         }
     }
 
+    /// Whether the transaction of `batch` is open in `partition`.
+    boolean hasBegun(LogState partition, RecordBatch batch) {
+        return transactions.hasBegun(
+                partition, TransactionErrors.producer(batch.producerId(), batch.producerEpoch()));
+    }
+
     /// Rejects the transactional `batch` if it may be of a transaction that its producer has
     /// aborted. A late batch of a committed one is a duplicate, which the partition recognizes.
     void requireTimely(LogState partition, RecordBatch batch) {

@@ -177,7 +177,7 @@ final class ProduceApi {
                             partition.maxMessageBytes(),
                             this::take);
             DefaultRecordBatch sent = produced.batch();
-            requireRoom(sent);
+            requireRoom(sent, enlistment);
             boolean isTransactional = sent.isTransactional();
             if (isTransactional) {
                 enlistment.require(state, sent);
@@ -212,8 +212,8 @@ final class ProduceApi {
                     connection.after(stored, () -> result.attempt(() -> deadline.await(stored))));
         }
 
-        private void requireRoom(RecordBatch sent) {
-            if (sent.isTransactional()) {
+        private void requireRoom(RecordBatch sent, Enlistment enlistment) {
+            if (sent.isTransactional() && !enlistment.hasBegun(state, sent)) {
                 reject(Errors.POLICY_VIOLATION, room.obstacleToTransactions(state, partition));
             }
             if (sent.hasProducerId()) {
