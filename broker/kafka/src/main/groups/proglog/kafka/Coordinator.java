@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -46,6 +47,7 @@ final class Coordinator implements AutoCloseable {
     private final GroupRoom room = new GroupRoom();
     private final Parts threads = new Parts();
     private Optional<Term> term = Optional.empty(); // guarded by this
+    private OptionalLong resignedNanos = OptionalLong.empty(); // guarded by this
     private Optional<EpochGroups> kept = Optional.empty(); // by resign; guarded by this
 
     /// Creates a coordinator without threads, whose caller runs [#tick] and [#sweep()].
@@ -368,7 +370,14 @@ final class Coordinator implements AutoCloseable {
     synchronized void resign() {
         kept = term.map(Term::epochGroups).or(() -> kept);
         term.ifPresent(ended -> ended.groups.values().forEach(ConsumerGroup::resign));
+        resignedNanos = term.isPresent() ? OptionalLong.of(System.nanoTime()) : resignedNanos;
         term = Optional.empty();
+    }
+
+    /// The `System.nanoTime` at which this node has last ceased to coordinate, if it ever has.
+    synchronized OptionalLong resignedNanos() {
+        var _ = current();
+        return resignedNanos;
     }
 
     private synchronized Map<String, LiveGroup> live() {

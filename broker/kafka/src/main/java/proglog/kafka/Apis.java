@@ -121,7 +121,7 @@ final class Apis {
         epochGroups = new EpochGroupsApi(all, coordinator);
         commits = new CommitsApi(all, coordinator);
         offsetFetch = new OffsetFetchApi(all, coordinator);
-        LateRequests late = new LateRequests(all);
+        LateRequests late = new LateRequests(all, coordinator::resignedNanos);
         transactions = new TransactionsApi(all, late);
         transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits, late);
         topics = new TopicsApi(all, Math.max(1, autoCreated));

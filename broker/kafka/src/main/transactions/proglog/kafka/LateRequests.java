@@ -2,12 +2,17 @@ package proglog.kafka;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.RemovalNotification;
 import com.google.common.util.concurrent.Striped;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.OutcomeUnknownException;
@@ -21,17 +26,23 @@ import proglog.named.v1.ProducerEpoch;
 /// if another connection has carried a later one, and then its own connection must show [Presence].
 /// A producer that keeps its connections is asked for that only after an abort.
 ///
-/// The coordinator keeps the times in memory. Without them, as in a new term, it doubts every
-/// connection once.
+/// The coordinator keeps the times in memory. For an id without them, it doubts once each
+/// connection that was open when it last forgot any times, or last ceased to coordinate. A client
+/// sends a request only to the node that it takes for the coordinator.
 final class LateRequests {
 
     private static final long MAX_IDS = Runtime.getRuntime().maxMemory() >> 15; // 1 % of the heap
     private static final int LOCKS = 4096;
 
     private final Topics topics;
+    private final Supplier<OptionalLong> resignedNanos;
+    private volatile OptionalLong evictedNanos = OptionalLong.empty();
     private final Striped<Lock> locks = Striped.lazyWeakLock(LOCKS); // of a check and its change
     private final Cache<Long, Latest> latest =
-            CacheBuilder.newBuilder().maximumSize(MAX_IDS).build();
+            CacheBuilder.newBuilder()
+                    .maximumSize(MAX_IDS)
+                    .<Long, Latest>removalListener(this::removed)
+                    .build();
 
     /// Some clients have a connection for each kind.
     private enum Kind {
@@ -68,8 +79,16 @@ final class LateRequests {
     /// @param nanos the time before which a connection may have been abandoned
     private record Latest(long term, Map<Kind, Long> nanos) {}
 
-    LateRequests(Topics topics) {
+    /// @param resignedNanos see [Coordinator#resignedNanos]
+    LateRequests(Topics topics, Supplier<OptionalLong> resignedNanos) {
         this.topics = topics;
+        this.resignedNanos = resignedNanos;
+    }
+
+    private void removed(RemovalNotification<Long, Latest> removal) {
+        if (removal.wasEvicted()) {
+            evictedNanos = OptionalLong.of(System.nanoTime());
+        }
     }
 
     /// Runs `change`, unless `sent` may be late.
@@ -117,8 +136,11 @@ final class LateRequests {
         Latest known = latest.getIfPresent(key);
         if (known == null || known.term() != term) {
             known = new Latest(term, new EnumMap<>(Kind.class));
-            for (Kind kind : Kind.values()) {
-                known.nanos().put(kind, System.nanoTime());
+            OptionalLong doubt =
+                    LongStream.concat(resignedNanos.get().stream(), evictedNanos.stream())
+                            .reduce((one, other) -> one - other > 0 ? one : other);
+            for (Kind kind : doubt.isPresent() ? List.of(Kind.values()) : List.<Kind>of()) {
+                known.nanos().put(kind, doubt.getAsLong());
             }
             latest.put(key, known);
         }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.Uuid;
@@ -240,7 +241,9 @@ final class ErrorCodesTest {
         assertThat(KafkaErrors.ofGroup(() -> api.newProducer(halved, ANYONE)).error())
                 .isEqualTo(Errors.INVALID_REQUEST);
         assertThat(
-                        new TransactionsApi(broker.topics(), new LateRequests(broker.topics()))
+                        new TransactionsApi(
+                                        broker.topics(),
+                                        new LateRequests(broker.topics(), OptionalLong::empty))
                                 .init(empty, ANYONE, new Presence(0))
                                 .errorCode())
                 .isEqualTo(Errors.INVALID_REQUEST.code());

@@ -392,8 +392,17 @@ final class LateRequestsTest {
     }
 
     @Test
-    void aCoordinatorThatKnowsNothingOfTheConnectionsDoubtsEachOnce() {
+    void aNewCoordinatorTrustsAConnectionThatIsYoungerThanItsLastTerm() {
         succeed(live, addPartition());
+        apis = newApis();
+
+        succeed(live, end(true));
+    }
+
+    @Test
+    void aCoordinatorThatComesBackDoubtsEachOlderConnectionOnce() {
+        succeed(live, addPartition());
+        coordinator.resign();
         apis = newApis();
 
         assertThat(error(abandoned, end(false))).isEqualTo(COORDINATOR_LOAD_IN_PROGRESS);
