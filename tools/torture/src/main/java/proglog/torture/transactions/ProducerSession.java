@@ -125,10 +125,9 @@ final class ProducerSession implements AutoCloseable {
         // If another error keeps Kafka's producer from sending the offsets, it remembers them
         // beyond the abort, and sends them in its next transaction. No node can tell.
         void send(Offsets offsets) {
-            Runnable call =
-                    () -> producer.sendOffsetsToTransaction(offsets.next(), offsets.group());
-            if (!hasFailed && !attempt(call)) {
-                isUsable = false;
+            if (!hasFailed) {
+                attempt(() -> producer.sendOffsetsToTransaction(offsets.next(), offsets.group()));
+                isUsable = isUsable && !hasFailed;
             }
         }
 
