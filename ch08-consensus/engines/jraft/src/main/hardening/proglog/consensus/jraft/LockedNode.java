@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -23,6 +24,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -31,6 +33,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.LogUnavailableException;
 
 /// JRaft's node, with bounded waits for its lock, and with the rules of [AppliedPrefix].
 /// Thread-safe.
@@ -118,6 +121,20 @@ final class LockedNode extends NodeImpl {
     /// The index of the last entry that JRaft counts as applied. It does not need the lock.
     long appliedIndex() {
         return applied.lastIndex().getAsLong();
+    }
+
+    /// The term of the entry at `index`; 0 if JRaft does not know it. It does not need the lock.
+    long termAt(long index) {
+        return applied.terms().applyAsLong(index);
+    }
+
+    /// Proposes `task`, or fails its `result` if the node stops.
+    void apply(Task task, CompletableFuture<?> result) {
+        try {
+            apply(task);
+        } catch (IllegalStateException _) {
+            result.completeExceptionally(LogUnavailableException.closed());
+        }
     }
 
     /// The voters; as they were last seen, if the lock is not free.

@@ -25,8 +25,7 @@ record NodeGuard(
     @Override
     public boolean hasWork(ConsensusStats stats) {
         return stats.role() == ConsensusStats.Role.LEADER
-                && (!raft.pending().isQuiet()
-                        || raft.node().getLastLogIndex() > stats.appliedIndex());
+                && (raft.hasCommands() || raft.node().getLastLogIndex() > stats.appliedIndex());
     }
 
     // A full disk is an obstacle already, and the node goes on when there is room. An only voter

@@ -31,6 +31,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
     private final ConfigurationChanges voters;
     private final ReadIndexRequests readIndex;
     private final SnapshotScheduler snapshots;
+    private final LinkedSnapshots linked;
     private final JRaftStats stats;
     private final LogCleaning cleaning;
 
@@ -39,10 +40,12 @@ public final class JRaftConsensus<R> implements Consensus<R> {
             ConfigurationChanges voters,
             ReadIndexRequests readIndex,
             SnapshotScheduler snapshots,
+            LinkedSnapshots linked,
             JRaftStats stats,
             LogCleaning cleaning) {
         this.raft = raft;
         this.snapshots = snapshots;
+        this.linked = linked;
         this.voters = voters;
         this.readIndex = readIndex;
         this.stats = stats;
@@ -106,7 +109,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                                         .settings()
                                         .snapshotBytes(config.snapshotBytes()),
                         scheduler);
-        raft.start(
+        JRaftStateMachine<R> applier =
                 new JRaftStateMachine<>(
                         resources.isShared()
                                 ? "log %s: ".formatted(config.directory().getFileName())
@@ -116,7 +119,8 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                         raft.nodeDirectory(),
                         raft.leadership(),
                         snapshots,
-                        raft));
+                        raft);
+        raft.start(applier);
         scheduler.start();
         ConfigurationChanges voters = new ConfigurationChanges(raft);
         JRaftStats stats = new JRaftStats(raft, snapshots);
@@ -129,11 +133,21 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         cleaning.expiry().startIfLimited();
         raft.beforeClosing(room.follow(raft.quiescence()));
         return new JRaftConsensus<>(
-                raft, voters, new ReadIndexRequests(raft), scheduler, stats, cleaning);
+                raft,
+                voters,
+                new ReadIndexRequests(raft),
+                scheduler,
+                new LinkedSnapshots(raft, snapshots, applier.applying()),
+                stats,
+                cleaning);
     }
 
     Quiescence quiescence() {
         return raft.quiescence();
+    }
+
+    LinkedSnapshots linked() {
+        return linked;
     }
 
     LogCleaning cleaning() {

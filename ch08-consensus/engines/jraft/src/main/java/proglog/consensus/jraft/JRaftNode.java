@@ -58,6 +58,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
     private final GroupResources resources;
     private final boolean isShared;
     private final PendingRequests pending;
+    private final ProposalGate.Line proposals;
     private final CommitIndexNotifier commitNotifier;
     private final NodeDirectory nodeDirectory;
     private final LeadershipTracker leadership;
@@ -85,6 +86,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                 PendingRequests.start(
                         options.resources().commandBytes(),
                         options.getRaftOptions().getDisruptorBufferSize());
+        this.proposals = resources.gate().line();
         this.commitNotifier =
                 new CommitIndexNotifier(
                         pending::isQuiet,
@@ -265,14 +267,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         long timeoutNanos = TimeUnit.SECONDS.toNanos(isShared ? 30 : 10); // Kafka waits for 30 s
         CompletableFuture<T> result = pending.command(command.length(), timeoutNanos);
         if (!result.isDone()) {
-            Proposal<T> proposal = new Proposal<>(command, result, errors);
-            Task task = new Task(command.asByteBuffer(), proposal);
+            Task task = new Task(command.asByteBuffer(), new Proposal<>(command, result, errors));
             task.setExpectedTerm(term);
-            try {
-                node.apply(task);
-            } catch (IllegalStateException _) { // the node stops
-                result.completeExceptionally(LogUnavailableException.closed());
-            }
+            proposals.pass(() -> node.apply(task, result));
         }
         return result;
     }
@@ -399,6 +396,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     VoterConnections connections() {
         return connections;
+    }
+
+    /// Whether Raft has commands to commit.
+    boolean hasCommands() {
+        return !pending.isQuiet() && !proposals.isHolding();
     }
 
     PendingRequests pending() {

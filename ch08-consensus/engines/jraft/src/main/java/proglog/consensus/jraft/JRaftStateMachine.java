@@ -14,6 +14,8 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +23,7 @@ import proglog.Bytes;
 import proglog.consensus.StateMachine;
 
 /// Applies committed entries to a [StateMachine], and passes on JRaft's events. One thread of JRaft
-/// calls it.
+/// calls it, and holds a lock meanwhile that [LinkedSnapshots] takes too.
 final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     private static final Logger logger = LoggerFactory.getLogger(JRaftStateMachine.class);
@@ -35,6 +37,7 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
     private final LeadershipTracker leadership;
     private final StateSnapshots<R> snapshots;
     private final Events events;
+    private final Lock applying = new ReentrantLock();
     private long ownTerm; // the latest in which this node was elected
 
     /// The other events of a node.
@@ -77,8 +80,21 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
         this.events = events;
     }
 
+    Lock applying() {
+        return applying;
+    }
+
     @Override
     public void onApply(Iterator entries) {
+        applying.lock();
+        try {
+            applyAll(entries);
+        } finally {
+            applying.unlock();
+        }
+    }
+
+    private void applyAll(Iterator entries) {
         long bytes = 0;
         while (entries.hasNext()) {
             Bytes command =
@@ -137,8 +153,13 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        covers(writer.getCurrentMeta());
-        snapshots.save(writer, done);
+        applying.lock();
+        try {
+            covers(writer.getCurrentMeta());
+            snapshots.save(writer, done);
+        } finally {
+            applying.unlock();
+        }
     }
 
     private void covers(@Nullable SnapshotMeta snapshot) {
@@ -149,10 +170,14 @@ final class JRaftStateMachine<R> extends StateMachineAdapter {
 
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
-        covers(reader.load());
-        boolean isLoaded = snapshots.load(reader);
-        leadership.nodesChanged();
-        return isLoaded;
+        applying.lock();
+        try {
+            covers(reader.load());
+            return snapshots.load(reader);
+        } finally {
+            applying.unlock();
+            leadership.nodesChanged();
+        }
     }
 
     // JRaft uses a new configuration before it is committed, so the voters may have changed before.

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,7 @@ import proglog.LogUnavailableException;
 import proglog.consensus.StateMachine;
 
 /// Writes snapshots of the node directory and the state machine, loads them, and decides when one
-/// is due. One thread calls it, except [#index].
+/// is due. One thread at a time calls it, except [#index].
 final class StateSnapshots<R> {
 
     private static final Logger logger = LoggerFactory.getLogger(StateSnapshots.class);
@@ -122,6 +123,12 @@ final class StateSnapshots<R> {
         }
         writer.close(); // JRaft would ignore a failure
         return upTo;
+    }
+
+    /// Writes the files of a snapshot at the last applied entry `upTo` into `folder`, without a
+    /// sync.
+    List<String> link(Path folder, long upTo, Deadline deadline) throws IOException {
+        return files.link(folder, upTo, this::write, deadline);
     }
 
     private void write(OutputStream target) throws IOException {

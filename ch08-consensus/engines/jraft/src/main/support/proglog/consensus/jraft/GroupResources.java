@@ -19,6 +19,7 @@ import proglog.consensus.engine.Watchdog;
 /// @param control the cluster's own group serves these streams, and the others call over them
 /// @param commitTimer the timer of the group's [CommitIndexNotifier]
 /// @param stalled the watchdogs of those groups that make no progress
+/// @param gate is the same for all groups of the node
 record GroupResources(
         boolean isShared,
         CatchUpThrottle throttle,
@@ -26,7 +27,8 @@ record GroupResources(
         Quota quota,
         Optional<ControlStreams> control,
         ObjLongConsumer<Runnable> commitTimer,
-        Set<Watchdog> stalled) {
+        Set<Watchdog> stalled,
+        ProposalGate gate) {
 
     private static final int LINGERS_PER_TIMEOUT = 4;
 
@@ -40,7 +42,8 @@ record GroupResources(
                 Quota.NONE,
                 network.map(own -> new ControlStreams(own, linger)),
                 SharedTimer::after,
-                ConcurrentHashMap.newKeySet());
+                ConcurrentHashMap.newKeySet(),
+                new ProposalGate(GroupThreads.WORKERS));
     }
 
     /// Of the further groups of the same node.
@@ -53,7 +56,8 @@ record GroupResources(
                 control,
                 new CommitIndexNotifier.Rounds((task, nanos) ->
                         SharedTimer.after(() -> GroupThreads.WORKERS.execute(task), nanos)),
-                ConcurrentHashMap.newKeySet());
+                ConcurrentHashMap.newKeySet(),
+                gate);
     }
 
     /// A new mailbox for short steps of the group.

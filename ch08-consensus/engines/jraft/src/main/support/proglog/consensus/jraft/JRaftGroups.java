@@ -1,9 +1,12 @@
 package proglog.consensus.jraft;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import proglog.CommitLogException;
+import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
@@ -52,6 +55,24 @@ public final class JRaftGroups {
     /// The engine of a group on a [PeerNetwork#group].
     public Engine engine(ConsensusConfig config, PeerNetwork group) {
         return JRaftConsensus.engine(config, group, resources);
+    }
+
+    /// Holds back the proposals of these groups and of the node's own group, until the result is
+    /// run and for `limit` at most. Elections, reads and what was proposed before go on.
+    public Runnable holdProposals(Duration limit) {
+        return resources.gate().hold(limit);
+    }
+
+    /// The index of the last entry that this node has applied in `group`. It does not wait.
+    public static long appliedIndex(Consensus<?> group) {
+        return ((JRaftConsensus<?>) group).linked().index();
+    }
+
+    /// Writes a snapshot of what this node has applied in `group` into the empty `folder`, and
+    /// returns its index. It is for a backup: see [NodeFiles#sizesToCopy]. Nothing is synced.
+    public static long linkSnapshot(Consensus<?> group, Path folder, Deadline deadline)
+            throws IOException {
+        return ((JRaftConsensus<?>) group).linked().link(folder, deadline);
     }
 
     /// The latest term that this node has heard of in `group`, with a leader or without. It does

@@ -14,7 +14,7 @@ import proglog.storage.DurableFiles;
 import proglog.storage.SealedStore;
 
 /// Writes and reads the files of a snapshot: the state, and hard links to the files of the log. For
-/// one thread at a time: the one that applies.
+/// one thread at a time, while no entry is applied.
 final class SnapshotFiles {
 
     private static final String STATE = SnapshotState.FILE;
@@ -32,6 +32,15 @@ final class SnapshotFiles {
     /// [LogUnavailableException] after `deadline`.
     List<String> save(Path target, long index, SnapshotState.Content content, Deadline deadline)
             throws IOException {
+        List<String> names = link(target, index, content, deadline);
+        DurableFiles.sync(target.resolve(STATE));
+        DurableFiles.syncDirectory(target);
+        return names;
+    }
+
+    /// The same without a sync.
+    List<String> link(Path target, long index, SnapshotState.Content content, Deadline deadline)
+            throws IOException {
         try {
             log.awaitStored(index, deadline);
         } catch (InterruptedException _) {
@@ -47,7 +56,6 @@ final class SnapshotFiles {
         new SnapshotState(index, last.term(), last.nextOffset(), names.contains(SealedStore.NAME))
                 .write(target.resolve(STATE), content);
         names.add(STATE);
-        DurableFiles.syncDirectory(target);
         return names;
     }
 

@@ -15,7 +15,6 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
-import proglog.storage.DurableFiles;
 import proglog.storage.SealedStore;
 
 /// The header of a snapshot's file `state`, which describes the log beside it. Immutable.
@@ -50,7 +49,7 @@ record SnapshotState(long index, long term, long nextOffset, boolean isCompacted
         void writeTo(OutputStream target) throws IOException;
     }
 
-    /// Writes and syncs `file`.
+    /// Writes `file`, without a sync.
     void write(Path file, Content content) throws IOException {
         CRC32C crc = new CRC32C();
         try (DataOutputStream plain =
@@ -65,7 +64,6 @@ record SnapshotState(long index, long term, long nextOffset, boolean isCompacted
             out.flush();
             plain.writeLong(crc.getValue());
         }
-        DurableFiles.sync(file);
     }
 
     /// Reads the header of `file`, and verifies the checksum.
