@@ -147,6 +147,7 @@
             <configuration>
               <sources>
                 <source>src/main/access</source>
+                <source>src/main/backups</source>
                 <source>src/main/services</source>
                 <source>src/main/replicas</source>
                 <source>src/main/pacing</source>

@@ -1,16 +1,11 @@
 package proglog.agent;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,13 +21,10 @@ import proglog.CommitLogException;
 import proglog.CorruptLogException;
 import proglog.agent.v1.AgentGrpc;
 import proglog.agent.v1.AgentGrpc.AgentImplBase;
-import proglog.agent.v1.BackupEnds;
 import proglog.agent.v1.BackupRequest;
 import proglog.agent.v1.BackupResponse;
-import proglog.agent.v1.FileBegins;
 import proglog.consensus.Consensus;
 import proglog.consensus.jraft.NodeFiles;
-import proglog.consensus.jraft.SnapshotCheck;
 import proglog.logs.v1.LogInfo;
 import proglog.security.Action;
 import proglog.security.Subject;
@@ -40,13 +32,12 @@ import proglog.storage.DurableFiles;
 
 /// Streams a backup while the node keeps serving. Thread-safe.
 ///
-/// The service waits until the node has applied every record acknowledged so far, takes a snapshot,
-/// hard-links the snapshot's files into a temporary directory, and sends them. It verifies what it
-/// sends, because an older client does not.
+/// A node's backup is a [proglog.named.Moment] of all logs. During an upgrade, the service instead
+/// takes a snapshot of one log after a barrier, hard-links its files into a temporary directory,
+/// and sends them. Each replica of a partition serves that to the other nodes.
 final class BackupService extends AgentImplBase {
 
     private static final Logger logger = LoggerFactory.getLogger(BackupService.class);
-    private static final int CHUNK_BYTES = 256 * 1024;
     private static final int TIMEOUT_SECONDS = 60;
     private static final String FOLDER = "backup-";
 
@@ -101,23 +92,13 @@ final class BackupService extends AgentImplBase {
             FlowControlledResponses<BackupResponse> responses) {
         try {
             await(consensus.barrier());
-            await(consensus.snapshot());
-            List<LogInfo> others;
-            Path folder = Files.createTempDirectory(directory, FOLDER);
-            int files;
-            try {
-                var _ = new NodeFiles(directory).linkSnapshot(folder);
-                others = named.map(logs -> logs.list(request, caller)).orElse(List.of());
-                files = send(folder, responses);
-            } finally {
-                DurableFiles.deleteDirectory(folder);
+            BackupSender sender = new BackupSender(responses);
+            boolean isOneMoment =
+                    named.isPresent() && named.get().sendMoment(request, caller, sender);
+            if (!isOneMoment) {
+                sendPiecewise(request, caller, sender);
             }
-            files += named.isPresent() ? named.get().send(others, responses) : 0;
-            responses.send(
-                    BackupResponse.newBuilder()
-                            .setEnd(BackupEnds.newBuilder().setFiles(files))
-                            .build());
-            responses.complete();
+            sender.complete(isOneMoment);
         } catch (StatusRuntimeException explained) {
             responses.fail(explained.getStatus());
         } catch (CorruptLogException damage) {
@@ -145,41 +126,21 @@ final class BackupService extends AgentImplBase {
                 .formatted(damage.getMessage());
     }
 
-    /// Sends the files in `folder`, and returns their number.
-    private static int send(Path folder, FlowControlledResponses<BackupResponse> responses)
-            throws IOException, InterruptedException {
-        SnapshotCheck check = new SnapshotCheck();
-        Map<String, Long> sizes = NodeFiles.sizesToCopy(folder);
-        for (Map.Entry<String, Long> sized : sizes.entrySet()) {
-            String name = sized.getKey();
-            long size = sized.getValue();
-            responses.send(
-                    BackupResponse.newBuilder()
-                            .setFile(FileBegins.newBuilder().setName(name).setSize(size))
-                            .build());
-            try (FileChannel file = FileChannel.open(folder.resolve(name))) {
-                check.read(name, size, new ChunkStream(() -> sendChunk(file, size, responses)));
-            }
-        }
-        var _ = check.finish();
-        return sizes.size();
-    }
-
-    /// Sends the next bytes of `file` before the position `end`, and returns them.
-    private static ByteBuffer sendChunk(
-            FileChannel file, long end, FlowControlledResponses<BackupResponse> responses)
-            throws IOException {
-        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(end - file.position(), CHUNK_BYTES));
-        if (file.read(chunk) <= 0) {
-            throw new EOFException("a file has become shorter");
-        }
-        ByteString content = UnsafeByteOperations.unsafeWrap(chunk.array(), 0, chunk.position());
+    private void sendPiecewise(BackupRequest request, Optional<Subject> caller, BackupSender sender)
+            throws IOException, InterruptedException, TimeoutException {
+        await(consensus.snapshot());
+        List<LogInfo> others;
+        Path folder = Files.createTempDirectory(directory, FOLDER);
         try {
-            responses.send(BackupResponse.newBuilder().setContent(content).build());
-        } catch (InterruptedException ended) {
-            throw new InterruptedIOException(ended.getMessage());
+            var _ = new NodeFiles(directory).linkSnapshot(folder);
+            others = named.map(logs -> logs.list(request, caller)).orElse(List.of());
+            sender.send(folder);
+        } finally {
+            DurableFiles.deleteDirectory(folder);
         }
-        return chunk.flip();
+        if (named.isPresent()) {
+            named.get().sendPiecewise(others, sender);
+        }
     }
 
     private static void await(CompletableFuture<?> step)

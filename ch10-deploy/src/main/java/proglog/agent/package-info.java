@@ -11,9 +11,9 @@
 /// acknowledged record depends on that order, because a node must survive `kill -9` anyway.
 /// [Broker] adds the topics and their services. [AdminGate] decides who may use the admin port.
 ///
-/// A backup is a Raft snapshot taken after a barrier ([BackupService]), in one file with a checksum
-/// ([BackupFile]). The voters are an entry in Raft's log, so [Restore] writes one entry to make a
-/// node the only voter.
+/// A backup is a Raft snapshot of each log at one moment ([BackupService]), in one file with a
+/// checksum ([BackupFile]). The voters are an entry in Raft's log, so [Restore] writes one entry to
+/// make a node the only voter.
 ///
 /// ## What it leaves out
 ///

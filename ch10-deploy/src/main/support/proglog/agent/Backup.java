@@ -22,10 +22,10 @@ public final class Backup {
     /// a one-line summary.
     public static String write(Channel channel, Path file) throws IOException {
         try (BackupWriter writer = BackupWriter.create(file)) {
-            String summary = text(file.toString(), receive(channel, writer));
-            return BackupWriter.compresses(file)
-                    ? "%s, compressed to %s".formatted(summary, Files.size(file))
-                    : summary;
+            Received received = receive(channel, writer);
+            return received.text(
+                    file.toString(),
+                    BackupWriter.compresses(file) ? ", compressed to " + Files.size(file) : "");
         }
     }
 
@@ -33,7 +33,7 @@ public final class Backup {
     /// backup, so nothing accepts it.
     public static String write(Channel channel, OutputStream target) throws IOException {
         try (BackupWriter writer = BackupWriter.to(target)) {
-            return text("the backup", receive(channel, writer));
+            return receive(channel, writer).text("the backup", "");
         }
     }
 
@@ -47,8 +47,7 @@ public final class Backup {
         return "%s can be restored: it has %s".formatted(source.name(), BackupCheck.verify(source));
     }
 
-    private static BackupFile.Content receive(Channel channel, BackupWriter writer)
-            throws IOException {
+    private static Received receive(Channel channel, BackupWriter writer) throws IOException {
         BackupContents check = new BackupContents();
         BackupParts parts = BackupParts.request(channel);
         try (parts) {
@@ -62,7 +61,9 @@ public final class Backup {
                 check.read(name, part.getFile().getSize(), parts.content(writer));
             }
             var _ = check.finish();
-            return writer.complete(part.getEnd().getFiles());
+            return new Received(
+                    writer.complete(part.getEnd().getFiles()),
+                    check.hasPartitions() && !part.getEnd().getIsOneMoment());
         } catch (CommitLogException damage) {
             throw new IOException("no backup: " + BackupService.advice(damage), damage);
         } catch (StatusRuntimeException failure) {
@@ -81,7 +82,19 @@ public final class Backup {
                 .formatted(node, Reasons.of(status));
     }
 
-    private static String text(String target, BackupFile.Content content) {
-        return "wrote %s: %s files, %s bytes".formatted(target, content.files(), content.bytes());
+    private record Received(BackupFile.Content content, boolean isPiecewise) {
+
+        String text(String target, String compression) {
+            return "wrote %s: %s files, %s bytes%s%s"
+                    .formatted(
+                            target,
+                            content.files(),
+                            content.bytes(),
+                            compression,
+                            isPiecewise
+                                    ? "; its partitions are not of one moment, because a node is of"
+                                            + " an earlier version"
+                                    : "");
+        }
     }
 }

@@ -1,13 +1,10 @@
 package proglog.agent;
 
-import io.grpc.Channel;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,15 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import proglog.Bytes;
+import proglog.CorruptLogException;
 import proglog.Deadline;
-import proglog.LogUnavailableException;
 import proglog.agent.v1.BackupRequest;
-import proglog.agent.v1.BackupResponse;
-import proglog.agent.v1.FileBegins;
 import proglog.consensus.jraft.NodeFiles;
-import proglog.grpc.Reasons;
-import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.named.Moment;
 import proglog.named.NamedLogs;
 import proglog.named.StoppedLogs;
 import proglog.named.Topics;
@@ -40,8 +34,6 @@ import proglog.storage.DurableFiles;
 /// if the cluster has ever had one, and then the snapshot of one replica of each log.
 record NamedBackups(NamedLogs logs, Authorizer rules) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final String MARK = "named_logs";
     private static final String RESTORED = "restored"; // the id of no Raft group
 
@@ -69,10 +61,16 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         return new NamedBackups(logs, rules.inCall());
     }
 
-    /// The logs for a backup, whose snapshot of the default log is linked. Fails unless the caller
-    /// can and may have all of them, and the hashes in that snapshot.
+    /// The partitions for a backup. Fails unless the caller can and may have all of them.
     List<LogInfo> list(BackupRequest request, Optional<Subject> caller) {
         List<LogInfo> all = logs.isInUse() ? logs.list(Deadline.never()) : List.of();
+        requireAllowed(all.stream().map(LogInfo::getName).toList(), request, caller);
+        return all;
+    }
+
+    // The snapshot of the default log may have hashes, so the last call comes after that snapshot.
+    private void requireAllowed(
+            Collection<String> all, BackupRequest request, Optional<Subject> caller) {
         if (!all.isEmpty() && !request.getTakesNamedLogs()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription(
@@ -82,8 +80,7 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         }
         Subject subject = caller.orElse(new Subject("(plaintext)")); // only in `proglog dev`
         if (!all.stream()
-                .allMatch(log ->
-                        rules.permits(subject, Topics.object(log.getName()), Action.CONSUME))) {
+                .allMatch(log -> rules.permits(subject, Topics.object(log), Action.CONSUME))) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
                             "%s is not permitted to consume every topic and group"
@@ -100,95 +97,49 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                                     .formatted(subject, Authorizer.ACCESS))
                     .asRuntimeException();
         }
-        return all;
     }
 
-    /// Sends the files of those of `all` that are not deleted meanwhile, and returns their number.
-    int send(List<LogInfo> all, FlowControlledResponses<BackupResponse> responses)
-            throws InterruptedException {
-        if (!logs.isInUse()) {
-            return 0;
+    /// Sends all logs as they were at one moment. Returns false, and sends nothing, if a node is of
+    /// an earlier version.
+    boolean sendMoment(BackupRequest request, Optional<Subject> caller, BackupSender sender)
+            throws IOException {
+        var _ = list(request, caller); // before other clients wait for this one
+        Optional<Moment> taken = logs.topics().moment();
+        if (taken.isEmpty()) {
+            return false;
         }
-        responses.send(
-                BackupResponse.newBuilder().setFile(FileBegins.newBuilder().setName(MARK)).build());
-        int files = 1;
-        // The groups come first: a commit that is beyond the end of its log would skip records.
-        for (LogInfo log :
-                all.stream()
-                        .sorted(
-                                Comparator.comparing(
-                                        one -> Topics.isName(Topics.ofLog(one.getName()))))
-                        .toList()) {
-            files += send(log, responses);
-        }
-        return files;
-    }
-
-    // Until the first file arrives, the backup may switch to another replica.
-    private int send(LogInfo log, FlowControlledResponses<BackupResponse> responses)
-            throws InterruptedException {
-        Deadline deadline = Deadline.after(PATIENCE);
-        while (true) {
-            boolean hasBegun = false;
-            try {
-                Optional<Channel> replica = logs.files(log);
-                if (replica.isEmpty()) {
-                    return 0;
-                }
-                try (BackupParts parts = BackupParts.request(replica.get())) {
-                    BackupResponse part = parts.next();
-                    hasBegun = true;
-                    for (; !part.hasEnd(); part = parts.next()) {
-                        responses.send(renamed(part, log));
-                    }
-                    return part.getEnd().getFiles();
-                }
-            } catch (IOException | StatusRuntimeException | LogUnavailableException failure) {
-                if (hasBegun || !deadline.pause(PAUSE)) {
-                    throw explained(log, failure);
+        try (Moment moment = taken.get()) {
+            Map<Long, String> partitions = moment.partitions();
+            requireAllowed(partitions.values(), request, caller);
+            sender.send(moment, Moment.DEFAULT_LOG, name -> name);
+            sendMark(sender);
+            for (long id : partitions.keySet()) {
+                try {
+                    sender.send(moment, id, name -> new LogFile(id, name).inBackup());
+                } catch (CorruptLogException damage) {
+                    throw new CorruptLogException(
+                            "partition '%s' on node '%s': %s"
+                                    .formatted(
+                                            partitions.get(id),
+                                            moment.node(id),
+                                            damage.getMessage()),
+                            damage);
                 }
             }
         }
+        return true;
     }
 
-    private static BackupResponse renamed(BackupResponse part, LogInfo log) {
-        if (!part.hasFile()) {
-            return part;
+    /// Sends `all`, one after the other, behind the default log.
+    void sendPiecewise(List<LogInfo> all, BackupSender sender) throws IOException {
+        sendMark(sender);
+        new PiecewiseBackup(logs, sender).send(all);
+    }
+
+    private void sendMark(BackupSender sender) throws IOException {
+        if (logs.isInUse()) {
+            sender.begin(MARK, 0);
         }
-        String name = new LogFile(log.getId(), part.getFile().getName()).inBackup();
-        return part.toBuilder().setFile(part.getFile().toBuilder().setName(name)).build();
-    }
-
-    private StatusRuntimeException explained(LogInfo log, Exception failure) {
-        Status status = Status.fromThrowable(failure);
-        boolean isAsListed =
-                logs.list(Deadline.never()).stream()
-                        .map(NamedBackups::plan)
-                        .anyMatch(plan(log)::equals);
-        String reason =
-                failure instanceof StatusRuntimeException
-                        ? Reasons.of(status)
-                        : failure.getMessage();
-        return (status.getCode() == Status.Code.DATA_LOSS ? status : Status.ABORTED)
-                .withDescription(
-                        isAsListed
-                                ? ("log '%s': %s; its replicas are on %s: check them with `proglog"
-                                                + " log describe %1$s`, and try again")
-                                        .formatted(
-                                                log.getName(),
-                                                reason,
-                                                String.join(", ", nodes(log)))
-                                : "log '%s' was deleted, moved or changed while it was sent; try again"
-                                        .formatted(log.getName()))
-                .asRuntimeException();
-    }
-
-    private static List<String> nodes(LogInfo log) {
-        return log.getCopiesList().stream().map(CopyInfo::getNode).toList();
-    }
-
-    private static List<?> plan(LogInfo log) {
-        return List.of(log.getId(), nodes(log));
     }
 
     /// Moves the files of partitions from `unpacked` to their places on `node`. Returns the

@@ -1,6 +1,7 @@
 package proglog.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -95,6 +96,26 @@ final class FullDiskTest {
             awaitAppends(client);
             OffsetRange left = client.log("views").offsets();
             assertThat((left.next() - left.first()) * 500_000).isGreaterThanOrEqualTo(MIB);
+        }
+    }
+
+    @Test
+    void aStalledBackupIsGivenUpWhenTheDiskNeedsTheRecordsThatItKeeps() throws Exception {
+        start(NODES);
+        try (Proglog client = agents.connect("root")) {
+            client.logs().create("orders");
+            grow(client, "clicks", 30);
+            try (StalledBackup backup = new StalledBackup(client)) {
+                client.logs().delete("clicks");
+
+                CommitLog views = client.logs().create("views").values().log();
+                keepAppending(views, (int) MIB);
+                Background.until(() -> views.offsets().next() >= 25);
+                stopProducers();
+
+                assertThatThrownBy(() -> backup.finish(folder.resolve("x.backup")))
+                        .hasStackTraceContaining("deleted records that it kept for the backup");
+            }
         }
     }
 

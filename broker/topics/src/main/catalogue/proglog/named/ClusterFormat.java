@@ -39,6 +39,9 @@ final class ClusterFormat {
     /// A group of KIP-848 may have members of the classic protocol.
     static final int MIXED_GROUPS = DENIALS;
 
+    /// A node of this format takes part in a backup of one moment. Nothing new is stored for that.
+    static final int MOMENTS = DENIALS;
+
     /// The newest format that this node reads.
     static final int OWN = DENIALS;
 

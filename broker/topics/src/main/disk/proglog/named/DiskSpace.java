@@ -86,6 +86,12 @@ final class DiskSpace {
         return Math.max(0, usable.getAsLong() - margin - headroom);
     }
 
+    /// Whether the disk is nearly full, and freeing `bytes` would more than double its room.
+    boolean needs(long bytes) {
+        long left = Math.max(0, usable.getAsLong() - margin);
+        return left < headroom && Math.max(left, LEAST_BYTES) < bytes;
+    }
+
     private long surplus() {
         long now = System.nanoTime();
         if (!isKept || now - plentyUntilNanos < 0) {

@@ -162,7 +162,7 @@ public final class NamedLogs implements AutoCloseable {
         cluster = Optional.of(positions);
         nodes.serve(new NodesService(started, positions));
         readiness = Optional.of(new Readiness(node, reconciler));
-        startTransactions(started, nodes);
+        startTopics(started, nodes);
         run("logs", reconciler::run);
         run("logs-cleaner", new CleanerThread(started, telemetry.meter())::run);
         run("logs-disk", new DiskWatch(started)::run);
@@ -193,10 +193,12 @@ public final class NamedLogs implements AutoCloseable {
         return id -> inCall.seesTransaction(caller, id);
     }
 
-    private void startTransactions(Routes started, PeerNetwork nodes) {
+    private void startTopics(Routes started, PeerNetwork nodes) {
         Topics all = new Topics(started, access);
         topics = Optional.of(all);
         nodes.serve(all.transactionCalls());
+        nodes.serve(all.pinned());
+        run("logs-pinned", all.pinned()::run);
         parts.add(
                 TransactionMetrics.show(started.node().telemetry().meter(), started),
                 BatchCallback::close);

@@ -35,6 +35,7 @@ public final class Topics {
     private final StoredAccess access;
     private final TransactionRoutes transactionCalls;
     private final Transactions transactions;
+    private final PinnedSnapshots pinned;
     private final AtomicInteger producers =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
@@ -84,6 +85,17 @@ public final class Topics {
         this.changes = new TopicChanges(routes);
         this.transactionCalls = new TransactionRoutes(routes, this::newProducerId);
         this.transactions = new Transactions(routes, transactionCalls);
+        this.pinned = new PinnedSnapshots(routes);
+    }
+
+    PinnedSnapshots pinned() {
+        return pinned;
+    }
+
+    /// Snapshots of all logs at one moment during this call, for a backup; empty if a node is of an
+    /// earlier version. Appends wait while the nodes take the last of those snapshots.
+    public Optional<Moment> moment() {
+        return Moment.take(new BackupSources(routes, pinned));
     }
 
     TransactionRoutes transactionCalls() {

@@ -1,0 +1,102 @@
+package proglog.named;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import proglog.BackgroundThread;
+import proglog.named.MomentSearch.Pin;
+import proglog.named.v1.ReadPinnedResponse;
+
+/// The snapshots of the default log and of all partitions at one moment, which the nodes keep until
+/// this is closed. Each can be read once. Not thread-safe.
+///
+/// A call fails with a [proglog.CommitLogException] if a node has lost or given up its snapshots.
+public final class Moment implements AutoCloseable {
+
+    /// The id of the default log.
+    public static final long DEFAULT_LOG = PinnedSnapshots.DEFAULT_LOG;
+
+    private final BackupSources sources;
+    private final BackgroundThread renewal;
+    private Map<Long, Pin> pins = Map.of();
+    private long log; // whose snapshot is open
+    private long position; // in that snapshot, after `fetched`
+    private ByteString fetched = ByteString.EMPTY; // and not yet read
+
+    private Moment(BackupSources sources) {
+        this.sources = sources;
+        this.renewal =
+                BackgroundThread.repeat("logs-backup", BackupSources.RENEWAL, sources::renew);
+    }
+
+    /// A moment during this call; empty if a node is of an earlier version.
+    static Optional<Moment> take(BackupSources sources) {
+        if (sources.hasEarlierVersion()) {
+            return Optional.empty();
+        }
+        Moment moment = new Moment(sources);
+        try {
+            sources.renew();
+            moment.pins = new MomentSearch(sources, MomentSearch.PATIENCE).find();
+            sources.keepOnly(moment.pins);
+            return Optional.of(moment);
+        } finally {
+            if (moment.pins.isEmpty()) {
+                moment.close();
+            }
+        }
+    }
+
+    /// The names of the partitions, by their ids.
+    public Map<Long, String> partitions() {
+        return sources.names();
+    }
+
+    /// The node whose replica of `id` has given the snapshot.
+    public String node(long id) {
+        return pin(id).node();
+    }
+
+    private Pin pin(long id) {
+        return Objects.requireNonNull(pins.get(id));
+    }
+
+    /// Begins to read the snapshot of `id`, and returns the names and sizes of its files.
+    public SequencedMap<String, Long> open(long id) {
+        log = id;
+        position = 0;
+        ReadPinnedResponse first = fetch();
+        SequencedMap<String, Long> sizes = new LinkedHashMap<>();
+        for (int i = 0; i < first.getNamesCount(); i++) {
+            sizes.put(first.getNames(i), first.getSizes(i));
+        }
+        return sizes;
+    }
+
+    /// The next bytes of those files, one file after the other: `limit` bytes at most.
+    public ByteBuffer read(int limit) {
+        if (fetched.isEmpty()) {
+            var _ = fetch();
+        }
+        ByteString next = fetched.substring(0, Math.min(limit, fetched.size()));
+        fetched = fetched.substring(next.size());
+        return next.asReadOnlyByteBuffer();
+    }
+
+    private ReadPinnedResponse fetch() {
+        ReadPinnedResponse response = sources.read(log, pin(log), position);
+        fetched = response.getContent();
+        position += fetched.size();
+        return response;
+    }
+
+    @Override
+    public void close() {
+        renewal.close();
+        sources.end();
+    }
+}
