@@ -71,10 +71,21 @@ final class EventLoads {
                                 TRANSACTIONS + "-p50",
                                 "from a commit until a consumer has its records, p50",
                                 "ms",
-                                true)),
+                                true),
+                        new Question(
+                                TRANSACTIONS + "-concurrent",
+                                "small transactions of %s producers"
+                                        .formatted(EventClients.PRODUCERS),
+                                "transactions/s",
+                                false)),
                 (clients, scale) -> {
-                    var turn = clients.transactions(scale.syncTime().multipliedBy(WRITE_TURNS));
-                    return new double[] {turn.rate(), turn.millis().median()};
+                    Duration time = scale.syncTime().multipliedBy(WRITE_TURNS);
+                    var turn = clients.transactions(time);
+                    return new double[] {
+                        turn.rate(),
+                        turn.millis().median(),
+                        clients.concurrentTransactions(time.multipliedBy(2))
+                    };
                 });
     }
 

@@ -69,6 +69,13 @@ public final class PartitionsBench implements Callable<Integer> {
             description = "Measure only proglog, or only kafka.")
     private Optional<String> only = Optional.empty();
 
+    @Option(
+            names = "--backup",
+            description =
+                    "Measure instead how long backups of Proglog make transactions on the busy"
+                            + " partitions wait.")
+    private boolean isOfBackups;
+
     @Option(names = "--quick", description = "Do a shorter, less precise run.")
     private boolean isQuick;
 
@@ -133,6 +140,9 @@ public final class PartitionsBench implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Plan plan = plan();
         try {
+            if (isOfBackups) {
+                return measureBackups(plan);
+            }
             PartitionsReport report = measure(plan);
             spec.commandLine().getOut().print(new PartitionsTable(report).toMarkdown());
             spec.commandLine().getOut().flush();
@@ -168,11 +178,28 @@ public final class PartitionsBench implements Callable<Integer> {
         return only.map(system::equals).orElse(true);
     }
 
-    private PartitionsReport measure(Plan plan) throws IOException, InterruptedException {
-        MachineInfo machine = MachineInfo.here(Files.createDirectories(directory));
+    private ThreeBrokers startProglog(Path home, Plan plan)
+            throws IOException, InterruptedException {
         ServeCommand serve = checkout.map(ServeCommand::new).orElseGet(ServeCommand::here);
         List<String> options = List.of("--max-log-copies=" + plan.replicaLimit());
-        Starter ours = home -> ThreeBrokers.startProglog(home, serve, jvmOptions, options);
+        return ThreeBrokers.startProglog(home, serve, jvmOptions, options);
+    }
+
+    private int measureBackups(Plan plan) throws IOException, InterruptedException {
+        MachineInfo machine = MachineInfo.here(Files.createDirectories(directory));
+        try (Scratch scratch = Scratch.create(directory, DISK_BYTES);
+                ThreeBrokers brokers = startProglog(scratch.next(), plan)) {
+            String table = BackupWaits.measure(brokers, plan, line -> show("Proglog", line));
+            String origin = machine.origin(SourceCommit.current(), isQuick ? "quick" : "full");
+            spec.commandLine().getOut().print(origin + "\n\n" + table);
+            spec.commandLine().getOut().flush();
+            return CommandLine.ExitCode.OK;
+        }
+    }
+
+    private PartitionsReport measure(Plan plan) throws IOException, InterruptedException {
+        MachineInfo machine = MachineInfo.here(Files.createDirectories(directory));
+        Starter ours = home -> startProglog(home, plan);
         return new PartitionsReport(
                 SourceCommit.current(),
                 isQuick ? "quick" : "full",

@@ -23,6 +23,10 @@ import proglog.bench.Samples;
 /// that few idle replicas add to the nodes' CPU time. For one thread only.
 public final class EventClients implements AutoCloseable {
 
+    /// How many producers commit in [#concurrentTransactions].
+    public static final int PRODUCERS = 32;
+
+    private static final int SHARED_PARTITIONS = 12;
     private static final Duration QUIET = Duration.ofMillis(100);
     private static final int IDLE_BYTES = 1024; // Kafka's metadata log never stops growing
 
@@ -30,6 +34,7 @@ public final class EventClients implements AutoCloseable {
     private final Map<Integer, String> topics = new HashMap<>(); // by their partitions
     private final Map<EventLoad, EventStream> streams = new HashMap<>();
     private Optional<SmallTransactions> transactions = Optional.empty();
+    private Optional<TransactionalProducers> producers = Optional.empty();
 
     /// The figures of one turn.
     ///
@@ -115,6 +120,18 @@ public final class EventClients implements AutoCloseable {
             producer.initTransactions();
         }
         return transactions.orElseThrow().run(time);
+    }
+
+    /// Lets many producers commit small transactions for `time`, and returns how many a second.
+    public double concurrentTransactions(Duration time) throws IOException, InterruptedException {
+        if (producers.isEmpty()) {
+            String topic = brokers.topics().create(SHARED_PARTITIONS);
+            producers =
+                    Optional.of(
+                            new TransactionalProducers(
+                                    brokers.clientSettings(), PRODUCERS, topic, SHARED_PARTITIONS));
+        }
+        return producers.orElseThrow().rate(time);
     }
 
     /// Profiles the nodes for `time` while `load` writes, and again while it reads. The names of
@@ -206,5 +223,6 @@ public final class EventClients implements AutoCloseable {
     public void close() {
         streams.values().forEach(EventStream::close);
         transactions.ifPresent(SmallTransactions::close);
+        producers.ifPresent(TransactionalProducers::close);
     }
 }

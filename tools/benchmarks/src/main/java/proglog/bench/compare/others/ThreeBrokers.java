@@ -1,6 +1,9 @@
 package proglog.bench.compare.others;
 
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.Node;
+import proglog.agent.Backup;
 import proglog.bench.Ports;
 import proglog.bench.cluster.ServeCommand;
 import proglog.bench.rpc.LoopbackTls;
+import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
 /// Three nodes of Proglog or of Kafka with mutual TLS, which a benchmark can kill and restart. The
@@ -86,6 +91,21 @@ public final class ThreeBrokers implements AutoCloseable {
                         URI.create(
                                 "http://127.0.0.1:%s/health/ready"
                                         .formatted(ports.get(node).admin())));
+    }
+
+    /// Writes a backup of Proglog's cluster, which the first node serves, to `target`.
+    public void backUp(OutputStream target) throws IOException {
+        Path certificates = cluster.servers().getFirst().home().resolveSibling("certs");
+        try (MutualTls tls = MutualTls.open(TlsFiles.in(certificates, "root"))) {
+            ManagedChannel channel =
+                    Grpc.newChannelBuilder("127.0.0.1:" + ports.getFirst().rpc(), tls.client())
+                            .build();
+            try {
+                var _ = Backup.write(channel, target);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
     }
 
     /// Fails with the last lines of a node's server log if that node has exited.
