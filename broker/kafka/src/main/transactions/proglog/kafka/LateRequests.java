@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.RemovalNotification;
 import com.google.common.util.concurrent.Striped;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +98,7 @@ final class LateRequests {
         try {
             Map<Kind, Long> times = timesOf(sent.id());
             Optional.ofNullable(times.get(step.kind))
-                    .ifPresent(nanos -> requireTimely(step, sent, nanos));
+                    .ifPresent(nanos -> requireTimely(step, sent, nanos, times));
             try {
                 change.run();
             } catch (OutcomeUnknownException doubt) {
@@ -147,8 +148,11 @@ final class LateRequests {
         return known.nanos();
     }
 
-    private void requireTimely(Step step, Sent sent, long nanos) {
-        if (!sent.presence().isShownSince(sent.id(), nanos)
+    private void requireTimely(Step step, Sent sent, long nanos, Map<Kind, Long> times) {
+        // Any later request casts doubt on an InitProducerId. But only another InitProducerId voids
+        // its retry, or a busy producer would keep its successor out.
+        Collection<Long> doubts = step.kind == Kind.INIT ? times.values() : List.of(nanos);
+        if (!doubts.stream().allMatch(one -> sent.presence().isShownSince(sent.id(), one))
                 && couldHarm(step, sent)
                 && !sent.presence().isRetrySince(sent.id(), nanos, sent.request())) {
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(

@@ -252,6 +252,14 @@ final class LateRequestsTest {
     }
 
     @Test
+    void aDuplicateOfAnInitDoesNotFenceTheProducerThatHasMovedOn() {
+        succeed(live, addPartition());
+
+        assertThat(error(abandoned, init())).isEqualTo(COORDINATOR_LOAD_IN_PROGRESS);
+        succeed(live, end(true));
+    }
+
+    @Test
     void aSuccessorOnAnOldConnectionFencesABusyProducerWithItsRetry() {
         start(live);
         assertThat(error(abandoned, init())).isEqualTo(COORDINATOR_LOAD_IN_PROGRESS);
