@@ -4,8 +4,6 @@ import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.ServerServiceDefinition;
-import io.opentelemetry.api.metrics.BatchCallback;
-import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import proglog.BackgroundThread;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogRecord;
@@ -47,9 +44,6 @@ import proglog.security.Subject;
 /// The partitions of a node. The node joins its cluster with an engine of [#around], and then calls
 /// [#start]. Thread-safe, except [#start] and [#close].
 public final class NamedLogs implements AutoCloseable {
-
-    private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
-    private static final Duration THREAD_END = Duration.ofSeconds(1);
 
     private final Agenda agenda = new Agenda();
     private final Catalogue catalogue = new Catalogue(agenda::wakeUp);
@@ -162,18 +156,12 @@ public final class NamedLogs implements AutoCloseable {
         cluster = Optional.of(positions);
         nodes.serve(new NodesService(started, positions));
         readiness = Optional.of(new Readiness(node, reconciler));
-        startTopics(started, nodes);
-        run("logs", reconciler::run);
-        run("logs-cleaner", new CleanerThread(started, telemetry.meter())::run);
-        run("logs-disk", new DiskWatch(started)::run);
-        parts.add(
-                BackgroundThread.repeat(
-                        "logs-catalogue", CATCH_UP_PERIOD, () -> editor.catchUp(reports)),
-                BackgroundThread::close);
-        parts.add(
-                PartitionMetrics.show(telemetry.meter(), started, topics(), defaultLog),
-                BatchCallback::close);
-        parts.add(agenda.show(telemetry.meter()), ObservableLongGauge::close);
+        PinnedSnapshots pinned = new PinnedSnapshots(started);
+        Topics all = new Topics(started, access, pinned);
+        topics = Optional.of(all);
+        nodes.serve(all.transactionCalls());
+        nodes.serve(pinned);
+        new BackgroundWork(started, all, parts).start(defaultLog, pinned);
         ClusterAcl acl = ClusterAcl.of(rules);
         return new LogsService(
                 started,
@@ -191,25 +179,6 @@ public final class NamedLogs implements AutoCloseable {
         ClusterAcl inCall = acl.inCall();
         Subject caller = CallerPermissions.inCall(acl).caller();
         return id -> inCall.seesTransaction(caller, id);
-    }
-
-    private void startTopics(Routes started, PeerNetwork nodes) {
-        Topics all = new Topics(started, access);
-        topics = Optional.of(all);
-        nodes.serve(all.transactionCalls());
-        nodes.serve(all.pinned());
-        run("logs-pinned", all.pinned()::run);
-        parts.add(
-                TransactionMetrics.show(started.node().telemetry().meter(), started),
-                BatchCallback::close);
-        TransactionWatch watch = new TransactionWatch(started, all.transactionCalls());
-        parts.add(
-                BackgroundThread.repeat("logs-transactions", TransactionWatch.TICK, watch::tick),
-                BackgroundThread::close);
-    }
-
-    private void run(String name, BackgroundThread.Work work) {
-        parts.add(DiskThread.start(name, work), thread -> thread.close(THREAD_END));
     }
 
     /// The service `cluster.v1.Cluster` for clients of the default log, in which a follower

@@ -78,18 +78,14 @@ public final class Topics {
     /// The node that leads a partition, and its term.
     public record Leader(String name, long term) {}
 
-    Topics(Routes routes, StoredAccess access) {
+    Topics(Routes routes, StoredAccess access, PinnedSnapshots pinned) {
         this.access = access;
         this.routes = routes;
         this.node = routes.node();
         this.changes = new TopicChanges(routes);
         this.transactionCalls = new TransactionRoutes(routes, this::newProducerId);
         this.transactions = new Transactions(routes, transactionCalls);
-        this.pinned = new PinnedSnapshots(routes);
-    }
-
-    PinnedSnapshots pinned() {
-        return pinned;
+        this.pinned = pinned;
     }
 
     /// Snapshots of all logs at one moment during this call, for a backup; empty if a node is of an

@@ -272,9 +272,8 @@ public final class PartitionTransactions {
                 + (long) BYTES_OF_A_PRODUCER * (open.size() + (haveExpired ? 0 : ended.size()));
     }
 
-    /// Applies a marker, and returns it. It also drops the ranges that compaction has removed. That
-    /// must happen on this thread, so that no snapshot has fewer ranges than its compacted part
-    /// needs.
+    /// Applies a marker, and returns it. It also drops the ranges that compaction has removed, on
+    /// this thread, so that no snapshot has fewer ranges than its compacted part needs.
     Marker apply(ByteBuffer command) {
         try {
             Marker marker = Marker.parseFrom(command);

@@ -1,0 +1,41 @@
+package proglog.named;
+
+import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongGauge;
+import java.time.Duration;
+import proglog.BackgroundThread;
+import proglog.consensus.ReplicatedLog;
+import proglog.grpc.Parts;
+
+/// Starts the threads and the metrics of a node's partitions. Not thread-safe.
+///
+/// @param parts gets all that is started
+record BackgroundWork(Routes routes, Topics topics, Parts parts) {
+
+    private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
+    private static final Duration THREAD_END = Duration.ofSeconds(1);
+
+    void start(ReplicatedLog defaultLog, PinnedSnapshots pinned) {
+        ReplicaContext node = routes.node();
+        Meter meter = node.telemetry().meter();
+        parts.add(TransactionMetrics.show(meter, routes), BatchCallback::close);
+        TransactionWatch watch = new TransactionWatch(routes, topics.transactionCalls());
+        repeat("logs-transactions", TransactionWatch.TICK, watch::tick);
+        run("logs-pinned", pinned::run);
+        run("logs", routes.reconciler()::run);
+        run("logs-cleaner", new CleanerThread(routes, meter)::run);
+        run("logs-disk", new DiskWatch(routes)::run);
+        repeat("logs-catalogue", CATCH_UP_PERIOD, () -> node.editor().catchUp(node.reports()));
+        parts.add(PartitionMetrics.show(meter, routes, topics, defaultLog), BatchCallback::close);
+        parts.add(node.agenda().show(meter), ObservableLongGauge::close);
+    }
+
+    private void run(String name, BackgroundThread.Work work) {
+        parts.add(DiskThread.start(name, work), thread -> thread.close(THREAD_END));
+    }
+
+    private void repeat(String name, Duration pause, Runnable task) {
+        parts.add(BackgroundThread.repeat(name, pause, task), BackgroundThread::close);
+    }
+}
