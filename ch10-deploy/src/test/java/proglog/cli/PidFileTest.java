@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.Background;
 
 final class PidFileTest {
 
@@ -62,6 +66,28 @@ final class PidFileTest {
         process.waitFor();
 
         assertThat(file.find()).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void ignoresAProcessThatHasEndedButIsNotReaped() throws IOException, InterruptedException {
+        Process parent =
+                new ProcessBuilder("sh", "-c", "sleep 120 & echo $!; exec sleep 120").start();
+        try (var _ = ProcessControl.ofChild(parent)) {
+            ProcessHandle child =
+                    ProcessHandle.of(Long.parseLong(parent.inputReader().readLine())).orElseThrow();
+            // The shell would reap its child, and sleep does not.
+            Background.until(() ->
+                    parent.info().commandLine().filter(line -> !line.contains("echo")).isPresent());
+            PidFile file = new PidFile(folder.resolve("pid"));
+            file.write(child);
+            assertThat(file.find()).contains(child);
+
+            assertThat(ProcessControl.of(child).stop(Duration.ofMinutes(1))).isTrue();
+
+            assertThat(Path.of("/proc/" + child.pid())).exists();
+            assertThat(file.find()).isEmpty();
+        }
     }
 
     @ParameterizedTest

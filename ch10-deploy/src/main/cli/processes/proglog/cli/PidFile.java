@@ -36,7 +36,7 @@ record PidFile(Path path) {
         }
         Instant startTime = Instant.ofEpochMilli(Long.parseLong(words[1]));
         return ProcessHandle.of(Long.parseLong(words[0]))
-                .filter(ProcessHandle::isAlive)
+                .filter(process -> ProcessControl.of(process).isAlive())
                 .filter(process -> isSame(process, startTime));
     }
 

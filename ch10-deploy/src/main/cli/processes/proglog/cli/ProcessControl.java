@@ -1,20 +1,23 @@
 package proglog.cli;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import proglog.Deadline;
 
 /// Stops, kills and pauses a process. Not thread-safe.
 public final class ProcessControl implements AutoCloseable {
 
     private static final Path SETSID = Path.of("/usr/bin/setsid");
+    private static final Duration POLL_PERIOD = Duration.ofMillis(20);
     private static final Duration KILL_TIMEOUT = Duration.ofMinutes(1);
 
     private final ProcessHandle process;
@@ -52,19 +55,53 @@ public final class ProcessControl implements AutoCloseable {
 
     /// Whether the process is running.
     public boolean isAlive() {
-        return process.isAlive();
+        return process.isAlive() && !isZombie();
+    }
+
+    // Java takes a process that has exited for alive until its parent reaps it, which the first
+    // process of a container may never do. Its files and ports are free once its last thread has
+    // ended.
+    private boolean isZombie() {
+        try {
+            List<String> status =
+                    Files.readAllLines(
+                            Path.of("/proc/" + pid() + "/status"), StandardCharsets.ISO_8859_1);
+            return status.contains("State:\tZ (zombie)")
+                    && status.contains("Threads:\t1")
+                    && !isChild();
+        } catch (IOException _) { // it is gone, or this is not Linux
+            return false;
+        }
+    }
+
+    // This JVM reaps its children at once.
+    private boolean isChild() {
+        return process.parent().filter(ProcessHandle.current()::equals).isPresent();
     }
 
     /// Waits until the process has ended, for `timeout` at most. Returns whether it has.
     public boolean awaitExit(Duration timeout) throws InterruptedException {
         try {
-            process.onExit().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            exit(timeout).get();
             return true;
-        } catch (TimeoutException _) {
+        } catch (ExecutionException _) {
             return false;
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
         }
+    }
+
+    // Completes when the process has ended, or fails after `timeout`.
+    private CompletableFuture<ProcessHandle> exit(Duration timeout) {
+        CompletableFuture<ProcessHandle> exit = process.onExit();
+        if (!isChild()) {
+            Thread.ofVirtual()
+                    .name("exit-watch")
+                    .start(() -> {
+                        if (Deadline.after(timeout).poll(POLL_PERIOD, () -> !isAlive())) {
+                            exit.complete(process);
+                        }
+                    });
+        }
+        return exit.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Sends SIGTERM, and does not wait.
@@ -84,7 +121,7 @@ public final class ProcessControl implements AutoCloseable {
     public void kill() {
         process.destroyForcibly();
         try {
-            process.onExit().orTimeout(KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+            exit(KILL_TIMEOUT).join();
         } catch (CompletionException timeout) {
             throw new IllegalStateException(
                     "process %s could not be killed".formatted(pid()), timeout);
