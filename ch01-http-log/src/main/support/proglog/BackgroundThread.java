@@ -2,10 +2,14 @@ package proglog;
 
 import java.time.Duration;
 
-/// A thread that does its work until it is closed. Thread-safe.
+/// A thread that does its work until it is closed. If the work fails, the thread tells
+/// [BackgroundFailures], and begins it again after a second. Thread-safe.
 public final class BackgroundThread implements AutoCloseable {
 
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+
     private final Thread thread;
+    private volatile boolean isClosed; // work that fails may have consumed the interrupt
 
     /// What the thread does; an interrupt ends it.
     @FunctionalInterface
@@ -34,21 +38,39 @@ public final class BackgroundThread implements AutoCloseable {
                 () -> {
                     while (true) {
                         Thread.sleep(pause);
-                        task.run();
+                        BackgroundFailures.attempt(name, task);
                     }
                 });
     }
 
+    /// Runs `task` once on a virtual thread, and passes its failure to [BackgroundFailures].
+    public static void once(String name, Runnable task) {
+        Thread.ofVirtual().name(name).start(() -> BackgroundFailures.attempt(name, task));
+    }
+
     /// Starts the thread, once.
     public void start() {
+        BackgroundFailures.register(thread.getName());
         thread.start();
     }
 
-    private static void run(Work work) {
+    private void run(Work work) {
         try {
-            work.run();
+            while (!completes(work) && !isClosed) {
+                Thread.sleep(AFTER_FAILURE);
+            }
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt(); // closed
+        }
+    }
+
+    private static boolean completes(Work work) throws InterruptedException {
+        try {
+            work.run();
+            return true;
+        } catch (RuntimeException | Error failure) {
+            BackgroundFailures.report(Thread.currentThread().getName(), failure);
+            return false;
         }
     }
 
@@ -56,6 +78,7 @@ public final class BackgroundThread implements AutoCloseable {
     /// thread itself does not wait. Closing again does nothing.
     @Override
     public void close() {
+        isClosed = true;
         thread.interrupt();
         boolean isInterrupted = false;
         while (thread.isAlive() && !thread.equals(Thread.currentThread())) {

@@ -63,6 +63,36 @@ final class BackgroundThreadTest {
     }
 
     @Test
+    void repeatsATaskThatFails() {
+        Runnable task =
+                () -> {
+                    throw new ArithmeticException();
+                };
+
+        try (var _ = BackgroundThread.repeat("failing", Duration.ofMillis(1), task)) {
+            Background.until(() -> BackgroundFailures.counts().getOrDefault("failing", 0L) >= 3);
+        }
+    }
+
+    @Test
+    void beginsWorkAgainThatHasFailed() throws InterruptedException {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        BackgroundThread.Work failsOnce =
+                () -> {
+                    if (!hasFailed.getAndSet(true)) {
+                        throw new ArithmeticException();
+                    }
+                    work();
+                };
+
+        try (var _ = BackgroundThread.start("restarted", failsOnce)) {
+            begun.await();
+        }
+
+        assertThat(BackgroundFailures.counts()).containsEntry("restarted", 1L);
+    }
+
+    @Test
     void repeatsATask() throws InterruptedException {
         CountDownLatch runs = new CountDownLatch(3);
 

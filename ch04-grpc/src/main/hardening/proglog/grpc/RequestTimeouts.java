@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import proglog.BackgroundFailures;
 
 /// Ends a call whose only request does not arrive in time, or finds no memory: the part that has
 /// arrived takes memory as long as the call is open. Thread-safe.
@@ -66,7 +67,8 @@ final class RequestTimeouts implements ServerInterceptor {
     /// Checks the pending requests on `executor`, until that is shut down.
     void watch(ScheduledExecutorService executor) {
         long period = Math.max(1, timeout.toMillis() / CHECKS_PER_TIMEOUT);
-        var _ = executor.scheduleAtFixedRate(this::check, period, period, TimeUnit.MILLISECONDS);
+        Runnable check = () -> BackgroundFailures.attempt("request-timeouts", this::check);
+        var _ = executor.scheduleAtFixedRate(check, period, period, TimeUnit.MILLISECONDS);
     }
 
     private void check() {

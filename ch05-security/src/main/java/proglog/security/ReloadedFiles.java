@@ -113,15 +113,7 @@ final class ReloadedFiles<T> implements AutoCloseable {
     private void poll(Duration period) throws InterruptedException {
         while (true) {
             Thread.sleep(period);
-            checkAndLog();
-        }
-    }
-
-    private void checkAndLog() {
-        try {
             check();
-        } catch (RuntimeException | Error failure) { // the polling must go on
-            logger.error("{} cannot be reloaded", LogText.of(files), failure);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 
 /// Runs one health check on a thread of its own, one run at a time: so a check that hangs holds
@@ -79,7 +80,7 @@ final class CheckRunner {
             case CommitLogException known -> String.valueOf(known.getMessage());
             case IOException known -> String.valueOf(known.getMessage());
             case null, default -> {
-                logger.debug("the check {} failed", name, failure);
+                BackgroundFailures.report("health-" + name, Objects.requireNonNull(failure));
                 yield "the check itself failed";
             }
         };

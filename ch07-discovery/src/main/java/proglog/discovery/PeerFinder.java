@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.BackgroundThread;
 
 /// Keeps looking for members: at the seed addresses, at the addresses of failed members, and among
@@ -92,7 +93,12 @@ final class PeerFinder implements AutoCloseable {
     }
 
     private void ask(String address) {
-        var _ = peerExchange.of(address).thenAccept(this::probeUnknown);
+        var _ =
+                peerExchange
+                        .of(address)
+                        .thenAccept(found ->
+                                BackgroundFailures.attempt(
+                                        "membership-peer-finder", () -> probeUnknown(found)));
     }
 
     private void probeUnknown(Collection<String> addresses) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import proglog.BackgroundThread;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.Consistency;
@@ -74,7 +75,7 @@ final class Standstill {
         }
         Look look = last;
         if (look.next().hasPassed() && isAsking.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("standstill").start(this::look);
+            BackgroundThread.once("standstill", this::look);
         }
         if (look.isConfirmed() && look.ours() == ours && offset < look.theirs()) {
             throw new LogUnavailableException(

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.discovery.Member;
@@ -119,8 +120,7 @@ public final class Voters implements AutoCloseable {
         }
     }
 
-    // Tries each change once, so that a failing change does not block the others. Returns whether
-    // no change is left.
+    // Tries each change once, so that one that fails blocks no other. Returns whether none is left.
     private boolean makeAll() {
         Set<VoterChange> tried = new HashSet<>();
         try {
@@ -132,7 +132,7 @@ public final class Voters implements AutoCloseable {
             }
             return next(Set.of()).isEmpty();
         } catch (RuntimeException failure) {
-            logger.warn("cannot read the voter list: {}", failure.toString());
+            BackgroundFailures.report("voters", failure);
             return false;
         }
     }

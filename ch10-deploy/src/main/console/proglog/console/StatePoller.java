@@ -2,7 +2,6 @@ package proglog.console;
 
 import proglog.BackgroundThread;
 import proglog.Bytes;
-import proglog.CommitLogException;
 
 /// Polls the cluster while a browser is connected, and publishes each state.
 final class StatePoller {
@@ -19,18 +18,9 @@ final class StatePoller {
                 () -> {
                     while (!Thread.currentThread().isInterrupted()) {
                         broadcaster.awaitPollDue(POLL_MILLIS);
-                        poll(view, broadcaster);
+                        broadcaster.publish(event(view.now()));
                     }
                 });
-    }
-
-    private static void poll(ClusterView view, StateBroadcaster broadcaster)
-            throws InterruptedException {
-        try {
-            broadcaster.publish(event(view.now()));
-        } catch (CommitLogException _) {
-            // the node is starting or stopping: no state to show
-        }
     }
 
     private static Bytes event(ClusterState state) {

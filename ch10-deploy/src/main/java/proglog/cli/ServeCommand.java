@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import proglog.BackgroundFailures;
 import proglog.agent.Agent;
 import proglog.agent.Configuration;
 import proglog.agent.Setting;
@@ -52,6 +53,7 @@ public final class ServeCommand extends SettingsCommand {
     void run(Configuration settings) throws IOException, InterruptedException {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install(); // gRPC logs with java.util.logging
+        BackgroundFailures.reportUncaught();
         Agent agent = Agent.start(settings);
         CompletableFuture<Optional<String>> end =
                 new CompletableFuture<>(); // with the reason, unless it was stopped by a signal

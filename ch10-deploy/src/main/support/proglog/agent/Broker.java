@@ -1,6 +1,7 @@
 package proglog.agent;
 
 import io.grpc.BindableService;
+import io.opentelemetry.api.metrics.ObservableLongCounter;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -73,6 +74,7 @@ final class Broker {
         Map<String, String> common = CommonSettings.of(config);
         logs.expectOnAllNodes(() -> common);
         health.addReady("logs", logs::starting);
+        parts.add(BackgroundMetrics.show(telemetry.meter()), ObservableLongCounter::close);
         return List.of(
                 new LogService(log.forClients(metered), log::nodes),
                 logs.clusterService(),

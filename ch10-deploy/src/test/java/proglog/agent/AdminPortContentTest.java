@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
+import proglog.BackgroundFailures;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.LogCursor;
@@ -99,6 +100,15 @@ final class AdminPortContentTest {
     static void stop() throws Exception {
         client.close();
         agents.close();
+    }
+
+    @Test
+    void countsTheFailuresOfBackgroundTasks() {
+        BackgroundFailures.report("shown", new ArithmeticException());
+
+        assertThat(get("/metrics").body())
+                .contains("proglog_background_failures_total{task=\"shown\"} 1")
+                .contains("proglog_background_failures_total{task=\"logs-disk\"}");
     }
 
     @Test

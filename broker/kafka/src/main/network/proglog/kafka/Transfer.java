@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import proglog.BackgroundFailures;
 
 /// Watches a request arrive or a response leave. The share of a transfer that is too slow stalls,
 /// and the connection is closed if that share is revoked. For the connection's event loop.
@@ -55,7 +56,10 @@ final class Transfer {
                     client.channel()
                             .eventLoop()
                             .scheduleWithFixedDelay(
-                                    this::tick, millis, millis, TimeUnit.MILLISECONDS);
+                                    () -> BackgroundFailures.attempt("kafka-io", this::tick),
+                                    millis,
+                                    millis,
+                                    TimeUnit.MILLISECONDS);
         }
     }
 

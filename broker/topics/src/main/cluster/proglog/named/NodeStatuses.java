@@ -205,8 +205,7 @@ final class NodeStatuses {
                         new Response(
                                 update.map(ReportView.Update::report),
                                 update.isPresent() ? Status.OK : Status.UNAVAILABLE))
-                .exceptionally(
-                        failure -> new Response(Optional.empty(), Status.fromThrowable(failure)));
+                .exceptionally(failure -> new Response(Optional.empty(), ReportCalls.status(failure)));
     }
 
     // Readers take no lock, so the order matters. Placement needs the format and the zone of a node

@@ -1,6 +1,9 @@
 package proglog.named;
 
+import com.google.common.base.Throwables;
 import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;
@@ -9,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import proglog.BackgroundFailures;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
 import proglog.named.v1.NodeReport;
@@ -55,6 +59,15 @@ record ReportCalls(String self, PeerNetwork network, Function<ReportRequest, Nod
         return node.name().equals(self)
                 ? CompletableFuture.completedFuture(request).thenApply(own)
                 : call(node, timeout, (stub, response) -> stub.report(request, response));
+    }
+
+    /// The status of a report that has failed. A failure without one arose on this node.
+    static Status status(Throwable failure) {
+        if (Throwables.getCausalChain(failure).stream()
+                .noneMatch(StatusRuntimeException.class::isInstance)) {
+            BackgroundFailures.report("logs-reports", failure);
+        }
+        return Status.fromThrowable(failure);
     }
 
     /// Tells `node` that this node's report has changed. An earlier version rejects that.

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import proglog.BackgroundFailures;
 
 /// Runs steps of one kind, a limited number at a time, and the most urgent first. Thread-safe.
 ///
@@ -98,10 +99,8 @@ final class Lane {
                 step.get().work().run();
                 step.get().end().complete(null);
             } catch (RuntimeException | Error failure) {
+                BackgroundFailures.report(name, failure);
                 step.get().end().completeExceptionally(failure);
-                Thread.currentThread()
-                        .getUncaughtExceptionHandler()
-                        .uncaughtException(Thread.currentThread(), failure);
             }
             if (narrowest < widest && hasWaiting()) {
                 adapt();

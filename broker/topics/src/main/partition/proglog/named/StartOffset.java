@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
+import proglog.BackgroundThread;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
@@ -19,7 +19,6 @@ import proglog.OffsetRange;
 /// If such a replica leads, it trims the partition up to its own first record.
 final class StartOffset {
 
-    private static final Logger logger = LoggerFactory.getLogger(StartOffset.class);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final ReplicaState state;
@@ -79,7 +78,7 @@ final class StartOffset {
     void advance(LongSupplier compacted) {
         long term = state.engine().leadership().term();
         if (isDue(compacted) && isAdvancing.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("log-trim").start(() -> trim(term, compacted));
+            BackgroundThread.once("log-trim", () -> trim(term, compacted));
         }
     }
 
@@ -90,7 +89,7 @@ final class StartOffset {
                     && wanted(compacted) > state.trimmed()
                     && isReplicated();
         } catch (CommitLogException failure) {
-            logger.debug("the first offset of a partition is unknown", failure);
+            BackgroundFailures.report("log-trim", failure);
             return false;
         }
     }
@@ -101,9 +100,7 @@ final class StartOffset {
         try {
             state.cleaning().checkRetention();
             raise(term, wanted(compacted), Deadline.after(PATIENCE));
-        } catch (CommitLogException failure) { // the next call of advance retries
-            logger.debug("expired records were not trimmed", failure);
-        } finally {
+        } finally { // after a failure, the next call of advance retries
             isAdvancing.set(false);
         }
     }

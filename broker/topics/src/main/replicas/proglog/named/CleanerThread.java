@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -110,6 +111,9 @@ final class CleanerThread {
                 partition.getName(),
                 pause.toSeconds(),
                 failure.toString());
+        if (!ReplicaFiles.isFault(failure)) {
+            BackgroundFailures.report("logs-cleaner", failure);
+        }
         if (failure instanceof CorruptLogException corruption
                 && routes.node().reports().replicas(partition).inSync().size()
                         >= Assignments.REPLICATION_FACTOR) {

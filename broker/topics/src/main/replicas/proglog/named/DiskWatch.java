@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 
@@ -35,12 +36,8 @@ final class DiskWatch {
     /// The thread's main loop.
     void run() throws InterruptedException {
         while (true) {
-            try {
-                if (disk.isKept() || node.catalogue().isInUse()) {
-                    look();
-                }
-            } catch (RuntimeException failure) {
-                logger.debug("the disk could not be checked", failure);
+            if (disk.isKept() || node.catalogue().isInUse()) {
+                BackgroundFailures.attempt("logs-disk", this::look);
             }
             Thread.sleep(PERIOD);
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundThread;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
@@ -55,7 +56,7 @@ final class Reassignments {
         Replacement due = Replacement.of(node.placement(all), this::isLost);
         if ((!due.after().equals(all) || !due.stuck().equals(stuck))
                 && isBusy.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("log-reassign").start(this::reassign);
+            BackgroundThread.once("log-reassign", this::reassign);
         }
     }
 
@@ -91,8 +92,6 @@ final class Reassignments {
             if (after.getPlacement() == before.getPlacement()) {
                 pause = Deadline.after(WHILE_STUCK);
             }
-        } catch (CommitLogException failure) {
-            logger.debug("the replicas were not reassigned", failure);
         } finally {
             isBusy.set(false);
         }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
@@ -81,7 +82,7 @@ final class Reconciler {
             try {
                 look();
             } catch (IOException | RuntimeException failure) {
-                logger.debug("the replicas could not be reconciled", failure);
+                BackgroundFailures.report("logs", failure);
                 agenda.addAll();
                 Thread.sleep(MAX_PAUSE);
             }
@@ -144,7 +145,7 @@ final class Reconciler {
         try {
             isNews |= look(id);
         } catch (RuntimeException failure) { // it must not keep the others waiting
-            logger.debug("a replica could not be reconciled", failure);
+            BackgroundFailures.report("logs", failure);
             agenda.awake().add(id);
         }
     }

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import proglog.CommitLogException;
+import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
+import proglog.grpc.Failures;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Registry;
 
@@ -19,7 +18,6 @@ import proglog.named.v1.Registry;
 /// without that port writes none. Thread-safe.
 final class Registration {
 
-    private static final Logger logger = LoggerFactory.getLogger(Registration.class);
     private static final Duration RESTART = Duration.ofMinutes(5);
     private static final Duration FIRST_IDS = Duration.ofSeconds(2);
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
@@ -46,7 +44,7 @@ final class Registration {
         if ((node.isDraining().get() || !wanted(all.getRegistry()).equals(all.getRegistry()))
                 && mayWrite(all)
                 && isBusy.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("log-register").start(this::register);
+            BackgroundThread.once("log-register", this::register);
         }
     }
 
@@ -99,8 +97,8 @@ final class Registration {
             if (!draining.isEmpty()) {
                 node.isDraining().set(false);
             }
-        } catch (CommitLogException | StatusRuntimeException failure) {
-            logger.debug("the nodes were not registered", failure);
+        } catch (StatusRuntimeException failure) { // a node is of an earlier version
+            throw Failures.of(failure);
         } finally {
             isBusy.set(false);
         }

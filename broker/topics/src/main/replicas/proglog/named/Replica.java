@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import proglog.BackgroundThread;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.CorruptLogException;
@@ -228,7 +229,7 @@ final class Replica implements AutoCloseable {
                                         .filter(CopyReport::getNeedsEntry)
                                         .isPresent())) {
             nextEntry = Deadline.after(Duration.ofSeconds(1));
-            Thread.ofVirtual().name("log-entry").start(state.cleaning()::proposeEntry);
+            BackgroundThread.once("log-entry", state.cleaning()::proposeEntry);
         }
     }
 

@@ -190,4 +190,11 @@ record ReplicaFiles(Path directory) {
             }
         }
     }
+
+    /// Whether the disk or the files have caused `failure`. Such faults have metrics of their own.
+    static boolean isFault(Throwable failure) {
+        return failure instanceof IOException
+                || failure instanceof UncheckedIOException
+                || failure instanceof CorruptLogException;
+    }
 }

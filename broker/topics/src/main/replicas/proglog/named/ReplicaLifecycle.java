@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.named.v1.Claim;
@@ -194,6 +195,9 @@ final class ReplicaLifecycle {
                 step.take();
             }
         } catch (IOException | RuntimeException failure) {
+            if (!ReplicaFiles.isFault(failure) && !(state instanceof Stopped)) {
+                BackgroundFailures.report("log-replica", failure);
+            }
             String reason = String.valueOf(failure.getMessage());
             if (!reason.equals(problem()) && !(state instanceof Stopped)) {
                 logger.warn(

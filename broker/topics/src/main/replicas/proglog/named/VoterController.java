@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
@@ -310,7 +312,8 @@ final class VoterController {
                     successors(partition).stream()
                             .findFirst()
                             .orElseThrow(() ->
-                                    new IllegalStateException("no replica can become the leader"));
+                                    new LogUnavailableException(
+                                            "no replica can become the leader"));
             await(raft.transferLeadership(successor));
             return;
         }
@@ -365,6 +368,7 @@ final class VoterController {
         try {
             step.run();
         } catch (RuntimeException failure) {
+            BackgroundFailures.report(Thread.currentThread().getName(), failure);
             pause = Deadline.after(AFTER_FAILURE);
             logger.info(
                     "partition '{}' is not changed yet, retrying: {}",

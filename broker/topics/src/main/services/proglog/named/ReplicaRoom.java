@@ -1,6 +1,7 @@
 package proglog.named;
 
 import com.google.common.base.Suppliers;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,9 +11,11 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.consensus.Consensus;
 import proglog.consensus.Share;
+import proglog.grpc.Failures;
 import proglog.named.v1.LogState;
 
 /// Shares among the topics the memory in which this node's replicas remember idempotent producers,
@@ -114,7 +117,7 @@ public final class ReplicaRoom {
         if ((last == null || last.hasPassed())
                 && routes.node().registry().mayUse(ClusterFormat.EVICTIONS)) {
             evicted.put(replica, Deadline.after(EVICTIONS));
-            Thread.ofVirtual().name("log-eviction").start(() -> evict(replica));
+            BackgroundThread.once("log-eviction", () -> evict(replica));
         }
     }
 
@@ -135,8 +138,8 @@ public final class ReplicaRoom {
                         due.get().takesAll() ? "all" : "the short-lived",
                         due.get().below());
             }
-        } catch (RuntimeException failure) { // the next new producer tries again
-            logger.debug("'{}' could not evict producers", name, failure);
+        } catch (StatusRuntimeException failure) { // the next new producer tries again
+            throw Failures.of(failure);
         }
     }
 }

@@ -3,12 +3,12 @@ package proglog.named;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import proglog.CommitLogException;
+import proglog.BackgroundThread;
 import proglog.Deadline;
+import proglog.grpc.Failures;
 import proglog.named.v1.Marker;
 import proglog.named.v1.OpenTransaction;
 
@@ -21,7 +21,6 @@ final class TransactionWatch {
 
     static final Duration TICK = Duration.ofMillis(100);
 
-    private static final Logger logger = LoggerFactory.getLogger(TransactionWatch.class);
     private static final Duration ASKING = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -37,14 +36,6 @@ final class TransactionWatch {
     }
 
     void tick() {
-        try {
-            look();
-        } catch (RuntimeException failure) { // a replica may close meanwhile
-            logger.debug("the transactions could not be checked", failure);
-        }
-    }
-
-    private void look() {
         if (routes.node().catalogue().state().getFormat() < ClusterFormat.TRANSACTIONS) {
             return;
         }
@@ -67,20 +58,18 @@ final class TransactionWatch {
         now.addAll(open);
         var lasting = open.stream().filter(seen::contains).toList();
         if (!lasting.isEmpty() && asking.add(replica)) {
-            Thread.ofVirtual()
-                    .name("log-transaction")
-                    .start(() -> {
-                        try {
-                            lasting.forEach(
-                                    begin -> resolve(replica, begin, Deadline.after(PATIENCE)));
-                        } catch (CommitLogException
-                                | StatusRuntimeException failure) { // the next look retries
-                            logger.debug(
-                                    "the coordinator was not asked about a transaction", failure);
-                        } finally {
-                            asking.remove(replica);
-                        }
-                    });
+            BackgroundThread.once("log-transaction", () -> resolve(replica, lasting));
+        }
+    }
+
+    // After a failure the next look retries.
+    private void resolve(Replica replica, List<Marker> lasting) {
+        try {
+            lasting.forEach(begin -> resolve(replica, begin, Deadline.after(PATIENCE)));
+        } catch (StatusRuntimeException failure) {
+            throw Failures.of(failure);
+        } finally {
+            asking.remove(replica);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.named.v1.EndRequest;
@@ -62,8 +63,9 @@ final class Deliveries {
             try {
                 partitions.accept(request, deadline);
                 return;
-            } catch (CommitLogException failure) {
-                if (!deadline.pause(PAUSE)) {
+            } catch (RuntimeException failure) {
+                BackgroundFailures.report("log-marker", failure);
+                if (!(failure instanceof CommitLogException) || !deadline.pause(PAUSE)) {
                     throw failure;
                 }
             }

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundThread;
 import proglog.Bytes;
 import proglog.CommitLogException;
 import proglog.Deadline;
@@ -328,14 +329,12 @@ final class TransactionCoordinator {
 
     private void inBackground(String id, Runnable work) {
         if (busy.add(id)) {
-            Thread.ofVirtual()
-                    .name("log-transaction")
-                    .start(() -> {
+            BackgroundThread.once(
+                    "log-transaction",
+                    () -> {
                         try {
                             work.run();
-                        } catch (CommitLogException failure) { // a later tick retries
-                            logger.debug("a transactional id was not changed", failure);
-                        } finally {
+                        } finally { // after a failure, a later tick retries
                             busy.remove(id);
                         }
                     });

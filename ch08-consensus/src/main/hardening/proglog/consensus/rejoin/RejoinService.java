@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.Deadline;
 import proglog.consensus.Consensus;
 import proglog.consensus.rejoin.RejoinCall.RejoinStatus;
@@ -111,7 +112,10 @@ final class RejoinService implements BindableService {
         try {
             await(consensus.barrier(), deadline);
             await(consensus.removeVoter(name), deadline);
-        } catch (ExecutionException | TimeoutException failure) {
+        } catch (ExecutionException failure) {
+            BackgroundFailures.report("rejoin-service", failure);
+            return false;
+        } catch (TimeoutException failure) {
             logger.debug("{} cannot rejoin now: {}", name, failure.toString());
             return false;
         }

@@ -2,8 +2,8 @@ package proglog.consensus.node;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import proglog.BackgroundFailures;
 import proglog.Bytes;
-import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.consensus.Consensus;
@@ -47,7 +47,8 @@ final class LogIdentity implements AutoCloseable {
                     return;
                 }
                 if (now.isSelf()) {
-                    propose(now.term(), command);
+                    // After a failure this leader tries again, or the next one.
+                    BackgroundFailures.attempt("log-id", () -> propose(now.term(), command));
                 }
                 LockSupport.parkNanos(PERIOD.toNanos());
             }
@@ -55,11 +56,7 @@ final class LogIdentity implements AutoCloseable {
     }
 
     private void propose(long term, Bytes command) {
-        try {
-            Deadline.never().await(consensus.propose(term, command));
-        } catch (CommitLogException _) {
-            // This leader tries again, or the next one.
-        }
+        Deadline.never().await(consensus.propose(term, command));
     }
 
     /// Stops trying. It does not wait for the thread, which an engine that hangs may hold.

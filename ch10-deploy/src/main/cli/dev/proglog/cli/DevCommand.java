@@ -27,6 +27,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import proglog.BackgroundFailures;
 import proglog.HostPort;
 import proglog.agent.Configuration;
 import proglog.agent.DevNode;
@@ -151,6 +152,7 @@ final class DevCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(end, closed), "stop"));
         try (Parts parts = new Parts()) {
             var _ = start(parts).thenAccept(why -> end.complete(Optional.of(why)));
+            BackgroundFailures.reportUncaught();
             SLF4JBridgeHandler.removeHandlersForRootLogger();
             SLF4JBridgeHandler.install(); // gRPC logs with java.util.logging
             Optional<String> failure = end.join();

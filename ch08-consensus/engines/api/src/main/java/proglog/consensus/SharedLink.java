@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import proglog.BackgroundFailures;
 
 /// One end of the socket that the [PeerLink]s of all groups share. Thread-safe; only one thread
 /// reads.
@@ -85,7 +86,10 @@ final class SharedLink {
                     taker.receiver().received(frame);
                 }
             }
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException failure) {
+            reason = failure;
+        } catch (RuntimeException failure) {
+            BackgroundFailures.report(Thread.currentThread().getName(), failure);
             reason = failure;
         } finally {
             close();

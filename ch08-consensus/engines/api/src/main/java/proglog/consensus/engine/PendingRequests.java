@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
@@ -160,7 +161,7 @@ public final class PendingRequests implements AutoCloseable {
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
             var _ =
                     WATCH.schedule(
-                            this::expire,
+                            () -> BackgroundFailures.attempt("raft-pending", this::expire),
                             CHECK_MILLIS - Math.floorMod(millis, CHECK_MILLIS),
                             TimeUnit.MILLISECONDS);
         }

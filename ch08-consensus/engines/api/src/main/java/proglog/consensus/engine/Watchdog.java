@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.consensus.ConsensusStats;
 
 /// Keeps a node from staying alive but stalled. Thread-safe.
@@ -132,7 +133,7 @@ public final class Watchdog implements AutoCloseable {
         long nanos = period.toNanos();
         var _ =
                 JUDGE.schedule(
-                        this::look,
+                        () -> attempt(this::look),
                         nanos - Math.floorMod(System.nanoTime(), nanos),
                         TimeUnit.NANOSECONDS);
     }
@@ -152,11 +153,13 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    private static void attempt(Runnable look) {
+    private void attempt(Runnable look) {
         try {
             look.run();
         } catch (RuntimeException failure) { // if it lasts, the engine does not advance
-            logger.debug("the watchdog could not check the node", failure);
+            if (!isClosed) {
+                BackgroundFailures.report("raft-watchdog", failure);
+            }
         }
     }
 

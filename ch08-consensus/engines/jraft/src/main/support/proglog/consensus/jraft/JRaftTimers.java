@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import proglog.BackgroundFailures;
 
 /// JRaft's shared timers, but their tasks run on [GroupThreads], and obey [Quiescence]. JRaft finds
 /// this class in `META-INF/services`. Immutable.
@@ -155,10 +156,9 @@ public final class JRaftTimers extends DefaultRaftTimerFactory {
 
         @Override
         public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            Runnable due = () -> quiescence.onceAwake(() -> GroupThreads.WORKERS.execute(task));
             return SCHEDULER.schedule(
-                    () -> quiescence.onceAwake(() -> GroupThreads.WORKERS.execute(task)),
-                    delay,
-                    unit);
+                    () -> BackgroundFailures.attempt("raft-timer", due), delay, unit);
         }
 
         @Override

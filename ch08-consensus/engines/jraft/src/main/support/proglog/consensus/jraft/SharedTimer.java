@@ -7,8 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 
 /// One thread for the timed tasks of all Raft groups in this process. A task must not wait.
 /// Thread-safe.
@@ -18,7 +17,6 @@ final class SharedTimer {
 
     private static final ScheduledThreadPoolExecutor THREAD = start();
 
-    private static final Logger logger = LoggerFactory.getLogger(SharedTimer.class);
     private static final Map<Duration, Set<Runnable>> PERIODIC = new ConcurrentHashMap<>();
 
     private SharedTimer() {}
@@ -32,7 +30,7 @@ final class SharedTimer {
     }
 
     static void after(Runnable task, long nanos) {
-        var _ = THREAD.schedule(task, nanos, TimeUnit.NANOSECONDS);
+        var _ = THREAD.schedule(() -> run(task), nanos, TimeUnit.NANOSECONDS);
     }
 
     /// Runs `task` until the result is run. Tasks of one period share a wake-up.
@@ -66,10 +64,6 @@ final class SharedTimer {
     }
 
     private static void run(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException failure) {
-            logger.error("a periodic task of Raft has failed", failure);
-        }
+        BackgroundFailures.attempt("raft-timer", task);
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import proglog.BackgroundFailures;
 import proglog.Deadline;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
@@ -35,11 +36,15 @@ final class VoterConnections implements AutoCloseable {
     // unreachable node must be tried again in any case.
     private void keep() {
         while (!isClosed.get()) {
-            node.getCurrentConf().getPeers().stream()
-                    .filter(this::isOther)
-                    .forEach(peer -> channel(peer).connect());
+            BackgroundFailures.attempt("raft-connections", this::connect);
             LockSupport.parkNanos(KEEP_NANOS);
         }
+    }
+
+    private void connect() {
+        node.getCurrentConf().getPeers().stream()
+                .filter(this::isOther)
+                .forEach(peer -> channel(peer).connect());
     }
 
     private boolean isOther(PeerId peer) {

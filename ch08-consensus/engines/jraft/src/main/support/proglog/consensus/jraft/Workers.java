@@ -8,8 +8,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 
 /// A pool for short tasks that wakes as few threads as it can. Thread-safe.
 ///
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /// the pool's patience its thread counts no more, and other threads take over the queue.
 final class Workers implements Executor {
 
-    private static final Logger logger = LoggerFactory.getLogger(Workers.class);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long BEHIND_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -167,11 +165,7 @@ final class Workers implements Executor {
                     return false;
                 }
             }
-            try {
-                next.task().run();
-            } catch (RuntimeException | Error failure) {
-                logger.error("a task of Raft has failed", failure);
-            }
+            BackgroundFailures.attempt(Thread.currentThread().getName(), next.task());
             return true;
         }
 

@@ -1,0 +1,90 @@
+package proglog;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes the failures of work for which no caller waits. Thread-safe.
+///
+/// A task expects that there is no leader, that a peer is down, that retention overtakes it, and
+/// that its log closes. It retries, and such a failure is logged at `DEBUG`. Any other failure is
+/// counted, and logged as a warning with its stack trace: once a minute for each task and class of
+/// failure. The counts belong to the process, as the server log and Raft's threads do.
+public final class BackgroundFailures {
+
+    private static final Logger logger = LoggerFactory.getLogger(BackgroundFailures.class);
+    private static final Duration QUIET = Duration.ofMinutes(1);
+    private static final Map<String, Long> COUNTS = new ConcurrentHashMap<>();
+    private static final Map<String, Deadline> WARNED = new ConcurrentHashMap<>();
+
+    private BackgroundFailures() {}
+
+    /// Runs `work`, and [reports][#report] its failure instead of throwing it.
+    public static void attempt(String task, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error failure) {
+            report(task, failure);
+        }
+    }
+
+    /// Takes a `failure` of `task`, which is the name of a thread. Only its first word counts,
+    /// without numbers, so that the threads of a pool are one task.
+    public static void report(String task, Throwable failure) {
+        Throwable cause = failure.getCause();
+        if (cause != null
+                && (failure instanceof CompletionException
+                        || failure instanceof ExecutionException)) {
+            report(task, cause);
+        } else if (isExpected(failure)) {
+            logger.debug("the background task {} has not succeeded", task, failure);
+        } else {
+            warn(name(task), failure);
+        }
+    }
+
+    /// From now on, reports each failure that ends a thread of this process.
+    public static void reportUncaught() {
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, failure) -> report(thread.getName(), failure));
+    }
+
+    /// The number of unexpected failures, by task.
+    public static Map<String, Long> counts() {
+        return Map.copyOf(COUNTS);
+    }
+
+    /// Lets the count of `task` begin at zero, so that its first failure is an increase.
+    static void register(String task) {
+        COUNTS.putIfAbsent(name(task), 0L);
+    }
+
+    private static String name(String task) {
+        String name = task.replaceAll("-?\\d+| .*", "");
+        return name.isEmpty() ? "unnamed" : name;
+    }
+
+    private static boolean isExpected(Throwable failure) {
+        return (failure instanceof CommitLogException && !(failure instanceof CorruptLogException))
+                || failure instanceof CancellationException
+                || Thread.currentThread().isInterrupted(); // it is being closed
+    }
+
+    private static void warn(String task, Throwable failure) {
+        long count = COUNTS.merge(task, 1L, Long::sum);
+        WARNED.values().removeIf(Deadline::hasPassed);
+        if (WARNED.putIfAbsent(task + failure.getClass(), Deadline.after(QUIET)) == null) {
+            logger.warn(
+                    "the background task {} has failed unexpectedly (failure {}; similar ones are"
+                            + " only counted for a minute)",
+                    task,
+                    count,
+                    failure);
+        }
+    }
+}
