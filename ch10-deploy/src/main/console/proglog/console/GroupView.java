@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import proglog.OffsetRange;
 import proglog.logs.v1.GroupInfo;
+import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 
 /// A consumer group with its lag, as the page shows it. Immutable. A number that is not known is
 /// [TopicList#UNKNOWN].
@@ -74,15 +76,16 @@ record GroupView(Summary group, List<Member> members, List<Offset> offsets) {
 
     private static Offset offset(
             GroupInfo.Partition at, long committed, String member, TopicList topics) {
-        Optional<OffsetRange> range = topics.offsets(at.getTopic(), at.getPartition());
+        Optional<LogInfo> log = topics.partition(at.getTopic(), at.getPartition());
         return new Offset(
                 at.getTopic(),
                 at.getPartition(),
                 committed,
-                range.map(OffsetRange::next).orElse(TopicList.UNKNOWN),
-                topics.counted(at.getTopic(), at.getPartition())
-                        .filter(_ -> committed >= 0)
-                        .map(known -> PositionsRoute.lag(committed, known))
+                log.flatMap(PartitionFigures::leadersOffsets)
+                        .map(OffsetRange::next)
+                        .orElse(TopicList.UNKNOWN),
+                log.filter(_ -> committed >= 0)
+                        .flatMap(known -> PartitionFigures.lag(committed, known))
                         .orElse(TopicList.UNKNOWN),
                 member);
     }

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.OffsetRange;
 import proglog.http.Request;
 import proglog.http.Response;
 
@@ -52,11 +52,6 @@ final class PositionsRoute {
         return LogResponses.json(this::consumers);
     }
 
-    /// How many of the offsets in `range` a consumer at `position` has yet to pass.
-    static long lag(long position, OffsetRange range) {
-        return range.next() - Math.clamp(position, range.first(), range.next());
-    }
-
     // A page asks again and again, and a browser would report each failure: an election is none.
     private Consumers consumers() {
         try {
@@ -67,12 +62,14 @@ final class PositionsRoute {
     }
 
     private Consumers consumers(Map<String, Long> saved) {
-        OffsetRange there = outcomes.counted(log.offsets()); // later than the positions
+        LongUnaryOperator lags = outcomes.lags(log.offsets()); // later than the positions
         List<Position> most =
                 saved.entrySet().stream()
                         .map(one ->
                                 new Position(
-                                        one.getKey(), one.getValue(), lag(one.getValue(), there)))
+                                        one.getKey(),
+                                        one.getValue(),
+                                        lags.applyAsLong(one.getValue())))
                         .sorted(
                                 Comparator.comparingLong(Position::lag)
                                         .reversed()

@@ -8,9 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
+import proglog.named.PartitionFigures;
 import proglog.named.v1.GetOutcomesRequest;
 import proglog.named.v1.GetOutcomesResponse;
 import proglog.named.v1.OutcomesGrpc;
@@ -42,16 +44,14 @@ record RecordOutcomes(Optional<Supplier<Channel>> replica) {
         return outcomes;
     }
 
-    /// The part of the offsets `held` that counts for a consumer's lag.
-    OffsetRange counted(OffsetRange held) {
-        return ask(List.of())
-                .filter(GetOutcomesResponse::hasCommittedEnd)
-                .map(found -> upTo(found.getCommittedEnd(), held))
-                .orElse(held);
-    }
-
-    static OffsetRange upTo(long end, OffsetRange held) {
-        return new OffsetRange(held.first(), Math.clamp(end, held.first(), held.next()));
+    /// The lag of each position, while the replica has the offsets `held`.
+    LongUnaryOperator lags(OffsetRange held) {
+        long committedEnd =
+                ask(List.of())
+                        .filter(GetOutcomesResponse::hasCommittedEnd)
+                        .map(GetOutcomesResponse::getCommittedEnd)
+                        .orElse(Long.MAX_VALUE);
+        return position -> PartitionFigures.lag(position, held, committedEnd);
     }
 
     private Optional<GetOutcomesResponse> ask(List<Long> offsets) {

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 
 /// Where the replicas of some topics are, and which partitions lack one. Its size does not grow
 /// with the number of partitions. Immutable.
@@ -44,7 +45,7 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
         topics.forEach((topic, logs) -> {
             for (int partition = 0; partition < logs.size(); partition++) {
                 LogInfo log = logs.get(partition);
-                if (log.getLeader().isEmpty() || isUnderReplicated(log)) {
+                if (log.getLeader().isEmpty() || PartitionFigures.isUnderReplicated(log)) {
                     lacking.add(lacking(topic, partition, log));
                 }
                 for (CopyInfo replica : log.getCopiesList()) {
@@ -57,23 +58,15 @@ record ReplicaCensus(List<Lacking> lacking, int lackingCount, SortedMap<String, 
                 lacking.stream().sorted(WORST_FIRST).limit(LISTED).toList(), lacking.size(), nodes);
     }
 
-    /// Whether fewer replicas are in sync than `log` should have.
-    static boolean isUnderReplicated(LogInfo log) {
-        return log.getMissing() > 0;
-    }
-
     private static Lacking lacking(String topic, int partition, LogInfo log) {
+        List<String> synced = PartitionFigures.inSync(log);
         List<ReplicaView> missing =
                 log.getCopiesList().stream()
-                        .filter(replica -> !isInSync(replica))
+                        .filter(replica -> !synced.contains(replica.getNode()))
                         .map(ReplicaView::of)
                         .toList();
-        int inSync = log.getCopiesCount() - missing.size();
+        int inSync = synced.size();
         boolean hasLeader = !log.getLeader().isEmpty();
         return new Lacking(topic, partition, hasLeader, inSync, inSync + log.getMissing(), missing);
-    }
-
-    private static boolean isInSync(CopyInfo replica) {
-        return replica.getProblem().isEmpty() && replica.getRole() != CopyInfo.Role.ROLE_JOINING;
     }
 }

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.Deadline;
-import proglog.OffsetRange;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.named.NamedLogs;
+import proglog.named.PartitionFigures;
 import proglog.named.Topics;
 
 /// The topics that a viewer may read, by one round of reports from all nodes. Immutable.
@@ -102,7 +102,7 @@ record TopicList(
     }
 
     boolean groupsLackReplica() {
-        return internal.stream().anyMatch(ReplicaCensus::isUnderReplicated);
+        return internal.stream().anyMatch(PartitionFigures::isUnderReplicated);
     }
 
     /// The risks of all partitions, the internal one included.
@@ -145,7 +145,7 @@ record TopicList(
                 logs.stream().mapToLong(LogInfo::getBytes).sum(),
                 logs.getFirst().getSettingsOrDefault("cleanup.policy", "").contains("compact"),
                 logs.stream().filter(log -> log.getLeader().isEmpty()).count(),
-                logs.stream().filter(ReplicaCensus::isUnderReplicated).count(),
+                logs.stream().filter(PartitionFigures::isUnderReplicated).count(),
                 logs.stream().filter(log -> log.getRisksCount() > 0).count());
     }
 
@@ -162,24 +162,10 @@ record TopicList(
                 .toList();
     }
 
-    /// The offsets of a partition; empty if no replica has reported them.
-    Optional<OffsetRange> offsets(String topic, int partition) {
+    Optional<LogInfo> partition(String topic, int number) {
         return Optional.of(logs(topic))
-                .filter(logs -> partition < logs.size())
-                .map(logs -> logs.get(partition))
-                .filter(TopicList::isKnown)
-                .map(log -> new OffsetRange(log.getFirst(), log.getNext()));
-    }
-
-    /// The part of those [#offsets] that counts for a consumer's lag.
-    Optional<OffsetRange> counted(String topic, int partition) {
-        return offsets(topic, partition)
-                .map(held -> {
-                    LogInfo log = logs(topic).get(partition);
-                    return log.hasCommittedEnd()
-                            ? RecordOutcomes.upTo(log.getCommittedEnd(), held)
-                            : held;
-                });
+                .filter(logs -> number < logs.size())
+                .map(logs -> logs.get(number));
     }
 
     private List<LogInfo> logs(String topic) {
@@ -187,6 +173,6 @@ record TopicList(
     }
 
     private static boolean isKnown(LogInfo log) {
-        return log.getNext() > 0 || !log.getLeader().isEmpty();
+        return PartitionFigures.offsets(log).isPresent();
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import proglog.OffsetRange;
+import java.util.function.LongUnaryOperator;
 import proglog.loadbalance.ConsumerOffsets;
 
 /// The lag of the Proglog clients that have saved positions in a topic. Immutable.
@@ -43,10 +43,10 @@ record TopicPositions(List<Total> consumers, boolean isPartial) {
 
     private static List<Total> read(TopicLogs topic, int partition) {
         Map<String, Long> saved = new ConsumerOffsets(topic.channel(partition)).all();
-        OffsetRange offsets = topic.outcomes(partition).counted(topic.reader(partition).offsets());
+        LongUnaryOperator lags = topic.outcomes(partition).lags(topic.reader(partition).offsets());
         return saved.entrySet().stream()
                 .filter(one -> !one.getKey().startsWith(GROUP_PREFIX))
-                .map(one -> new Total(one.getKey(), 1, PositionsRoute.lag(one.getValue(), offsets)))
+                .map(one -> new Total(one.getKey(), 1, lags.applyAsLong(one.getValue())))
                 .toList();
     }
 }

@@ -53,7 +53,7 @@ export const TOPIC_COLUMNS = [
   { name: 'replicas', cell: health },
   numbers('partitions', 'partitions'),
   numbers('records', 'records', (one) => records(one.records, one.isCompacted)),
-  numbers('size', 'bytes', (one) => size(one.bytes)),
+  numbers('size', 'bytes', (one) => (one.records < 0 ? '–' : size(one.bytes))),
   numbers('records/s', 'rate', (one) => perSecond(one.rate)),
 ];
 
@@ -95,7 +95,7 @@ export function topicView(view, name, tab) {
     summary({
       partitions: whole.format(topic.partitions),
       records: records(topic.records, topic.isCompacted),
-      size: size(topic.bytes),
+      size: topic.records < 0 ? '–' : size(topic.bytes),
       'records/s': perSecond(rate),
       'cleanup policy': details.settings.find((one) => one.name === 'cleanup.policy')?.value ?? 'delete',
       replicas: health(topic),

@@ -18,16 +18,21 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.OffsetOutOfRangeException;
@@ -39,6 +44,7 @@ import proglog.loadbalance.Proglog;
 import proglog.loadbalance.TopicConsumer;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
+import proglog.logs.v1.Retention;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.GetOffsetsRequest;
 
@@ -46,6 +52,7 @@ import proglog.v1.GetOffsetsRequest;
 /// begins with a topic of the records aborted, committed, aborted, committed, aborted, undecided.
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ReadCommittedTest {
 
     private static final List<String> NODES = List.of("a", "b", "c", "d");
@@ -138,10 +145,19 @@ final class ReadCommittedTest {
 
     @Test
     void aClientCrossesACompactedGapAndStillStopsBeforeTheOpenTransaction() throws Exception {
+        compact();
+
+        assertThat(readToTheEnd()).containsExactly(3L);
+        producer.commitTransaction();
+        Background.until(() -> committed.offsets().next() == 6);
+        assertThat(readToTheEnd()).containsExactly(5L);
+    }
+
+    private void compact() throws Exception {
         try (Admin admin = kafka.admin("root")) {
             var eager =
                     Stream.of(
-                                    new ConfigEntry("cleanup.policy", "compact"),
+                                    new ConfigEntry("cleanup.policy", "compact,delete"),
                                     new ConfigEntry("max.compaction.lag.ms", "1"))
                             .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
                             .toList();
@@ -154,11 +170,45 @@ final class ReadCommittedTest {
             String superseded = "/logs/%s/records/1".formatted(name);
             Background.until(() -> agents.admin(node, superseded).statusCode() == 404);
         }
+    }
 
-        assertThat(readToTheEnd()).containsExactly(3L);
+    @Test
+    @Order(Integer.MAX_VALUE) // it stops a node
+    void allNodesShowTheSameFiguresEverywhere() throws Exception {
+        assertThat(readToTheEnd()).hasSize(2);
+        var _ =
+                TestCommands.run(
+                        agents.agent("a").rpcAddress(),
+                        agents.certificates(),
+                        "positions",
+                        "audit",
+                        "--topic",
+                        name,
+                        "--reset",
+                        "first");
+        try (Admin admin = kafka.admin("root")) {
+            admin.alterConsumerGroupOffsets(
+                            name, Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+        }
+        ShownFigures shown = new ShownFigures(agents, kafka, name);
+        List<String> up = new ArrayList<>(NODES);
+        List<String> inSync = new ArrayList<>(TestLogs.nodes(root.logs().describe(name)));
+
+        compact();
+        shown.await(up, 4, inSync); // with compacted offsets, but without the open transaction
+
+        var _ = root.logs().trim(name, 3);
         producer.commitTransaction();
-        Background.until(() -> committed.offsets().next() == 6);
-        assertThat(readToTheEnd()).containsExactly(5L);
+        shown.await(up, 3, inSync);
+
+        var _ = root.logs().configure(name, Retention.newBuilder().setAgeMillis(1).build());
+        String stopped = root.logs().describe(name).getLeader();
+        agents.stop(stopped);
+        up.remove(stopped);
+        inSync.remove(stopped);
+        shown.await(up, 0, inSync);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class TopicListTest {
         GroupView view = GroupView.of(group.build(), topics, topic -> !topic.equals("u"));
 
         assertThat(view.group())
-                .isEqualTo(new GroupView.Summary("g", "Stable", 2, List.of("t"), 3, 12, false));
+                .isEqualTo(new GroupView.Summary("g", "Stable", 2, List.of("t"), 3, 8, true));
         assertThat(view.members())
                 .containsExactly(
                         new GroupView.Member("m1", "", "", ""),
@@ -107,7 +107,7 @@ final class TopicListTest {
                 .containsExactly(
                         new GroupView.Offset("t", 0, 0, 10, 8, ""),
                         new GroupView.Offset("t", 1, -1, 0, -1, "m1"),
-                        new GroupView.Offset("t", 2, 1, 5, 4, ""));
+                        new GroupView.Offset("t", 2, 1, -1, -1, ""));
     }
 
     @Test

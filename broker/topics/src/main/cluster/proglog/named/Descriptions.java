@@ -54,8 +54,9 @@ record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<Stri
     }
 
     LogInfo of(LogState partition) {
+        ReplicaSet replicas = new ReplicaSet(partition, this::report);
         LogInfo.Builder info =
-                LogInfo.newBuilder()
+                replicas.figures()
                         .setName(partition.getName())
                         .setId(partition.getId())
                         .setKnowsSettings(true)
@@ -65,7 +66,6 @@ record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<Stri
                                 Retention.newBuilder()
                                         .setBytes(partition.getRetainBytes())
                                         .setAgeMillis(partition.getRetainMillis()));
-        ReplicaSet replicas = new ReplicaSet(partition, this::report);
         info.setMissing(replicas.missing())
                 .addAllRisks(new Risks(replicas, responses.keySet(), zones()).all().values());
         Recovery recovery = History.of(partition).last();
@@ -73,31 +73,17 @@ record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<Stri
                 && recovery.getGeneration() == partition.getGeneration()) {
             info.setRecoveredEnd(recovery.getEnd());
         }
-        long term = -1;
-        CopyReport latest = CopyReport.getDefaultInstance();
         for (CopyState replica :
                 partition.getCopiesList().stream()
                         .sorted(Comparator.comparing(CopyState::getNode))
                         .toList()) {
-            CopyReport report = replicas.report(replica.getNode());
             info.addCopiesBuilder()
                     .setNode(replica.getNode())
                     .setRole(role(replica))
-                    .setNext(report.getNext())
+                    .setNext(replicas.report(replica.getNode()).getNext())
                     .setProblem(problem(replica, replicas));
-            if (report.getLeads() && report.getTerm() > term) {
-                term = report.getTerm();
-                info.setLeader(replica.getNode());
-                latest = report;
-            }
-            if (report.getIsOpen() && report.getNext() >= info.getNext()) {
-                info.setFirst(report.getFirst())
-                        .setNext(report.getNext())
-                        .setBytes(report.getBytes());
-                latest = latest.getLeads() ? latest : report;
-            }
         }
-        TransactionReports.describe(latest, seesId, info);
+        TransactionReports.describe(replicas.foremost(), seesId, info);
         return info.build();
     }
 
@@ -120,6 +106,7 @@ record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<Stri
         return Assignments.votes(replica) ? CopyInfo.Role.ROLE_VOTER : CopyInfo.Role.ROLE_JOINING;
     }
 
+    // For a replica that is not joining, it is empty exactly if ReplicaSet finds it in sync.
     private static String problem(CopyState replica, ReplicaSet replicas) {
         String node = replica.getNode();
         CopyReport report = replicas.report(node);
@@ -131,6 +118,9 @@ record Descriptions(Map<String, NodeStatuses.Response> responses, Predicate<Stri
         }
         if (!report.getIsOpen() || !report.getProblem().isEmpty()) {
             return outage(replica, report);
+        }
+        if (Assignments.isWithdrawn(replica)) {
+            return "it leaves, and has no vote";
         }
         return replicas.lags(node) ? replicas.progress(node) : "";
     }

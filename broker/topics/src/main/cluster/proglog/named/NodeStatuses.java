@@ -3,7 +3,6 @@ package proglog.named;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -205,7 +204,8 @@ final class NodeStatuses {
                         new Response(
                                 update.map(ReportView.Update::report),
                                 update.isPresent() ? Status.OK : Status.UNAVAILABLE))
-                .exceptionally(failure -> new Response(Optional.empty(), ReportCalls.status(failure)));
+                .exceptionally(
+                        failure -> new Response(Optional.empty(), ReportCalls.status(failure)));
     }
 
     // Readers take no lock, so the order matters. Placement needs the format and the zone of a node
@@ -391,19 +391,12 @@ final class NodeStatuses {
 
     /// Whether `node` has a replica of `partition` that could lead, and is not about to stop.
     boolean isFit(LogState partition, String node) {
-        return open(partition, node).filter(replica -> replica.getProblem().isEmpty()).isPresent()
+        return replicas(partition).works(node)
                 && of(node).filter(NodeReport::getIsStopping).isEmpty();
     }
 
     /// The node that says it leads `partition`, in the highest term.
     Optional<PartitionLeader> leader(LogState partition) {
-        return partition.getCopiesList().stream()
-                .flatMap(replica ->
-                        open(partition, replica.getNode())
-                                .filter(CopyReport::getLeads)
-                                .map(report ->
-                                        new PartitionLeader(replica.getNode(), report.getTerm()))
-                                .stream())
-                .max(Comparator.comparingLong(PartitionLeader::term));
+        return replicas(partition).leader();
     }
 }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
@@ -20,6 +21,10 @@ import proglog.named.v1.NodeReport;
 /// @param group the name of the partition's Raft group
 record ReplicaSet(
         LogState partition, Function<String, Optional<NodeReport>> reports, String group) {
+
+    private static final Comparator<CopyReport> FOREMOST =
+            Comparator.<CopyReport>comparingLong(one -> one.getLeads() ? one.getTerm() : -1)
+                    .thenComparingLong(CopyReport::getNext);
 
     ReplicaSet(LogState partition, Function<String, Optional<NodeReport>> reports) {
         this(partition, reports, Assignments.group(partition));
@@ -50,12 +55,39 @@ record ReplicaSet(
         return all().anyMatch(CopyReport::getLeads);
     }
 
-    /// The end of the leader's log, or else of the longest replica.
+    /// The node that says it leads, in the highest term.
+    Optional<PartitionLeader> leader() {
+        return partition.getCopiesList().stream()
+                .map(CopyState::getNode)
+                .flatMap(node ->
+                        Stream.of(report(node))
+                                .filter(CopyReport::getLeads)
+                                .map(its -> new PartitionLeader(node, its.getTerm())))
+                .max(Comparator.comparingLong(PartitionLeader::term));
+    }
+
+    /// The report that speaks for the partition: the leader's, or else the longest replica's.
+    CopyReport foremost() {
+        return all().filter(CopyReport::getIsOpen)
+                .max(FOREMOST)
+                .orElse(CopyReport.getDefaultInstance());
+    }
+
+    /// The partition's leader, offsets and size. Only detailed reports have the size.
+    LogInfo.Builder figures() {
+        CopyReport report = foremost();
+        LogInfo.Builder info =
+                LogInfo.newBuilder()
+                        .setLeader(leader().map(PartitionLeader::name).orElse(""))
+                        .setFirst(report.getFirst())
+                        .setNext(report.getNext())
+                        .setBytes(report.getBytes());
+        return report.hasCommittedEnd() ? info.setCommittedEnd(report.getCommittedEnd()) : info;
+    }
+
+    /// The offset after the partition's last record.
     long end() {
-        return (hasLeader() ? all().filter(CopyReport::getLeads) : all())
-                .mapToLong(CopyReport::getNext)
-                .max()
-                .orElse(0);
+        return foremost().getNext();
     }
 
     /// Whether the replica on `node` is not in sync by its own account, and lacks records.

@@ -1,7 +1,6 @@
 package proglog.named;
 
 import java.util.function.Predicate;
-import proglog.OffsetRange;
 import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.OpenTransaction;
@@ -19,11 +18,8 @@ final class TransactionReports {
                 .ifPresent(report::setHoldingTransaction);
     }
 
-    /// Copies `report` to `info`, with the transactional id only if the reader may see it.
+    /// Copies that transaction to `info`, with its id only if the reader may see it.
     static void describe(CopyReport report, Predicate<String> seesId, LogInfo.Builder info) {
-        if (report.hasCommittedEnd()) {
-            info.setCommittedEnd(report.getCommittedEnd());
-        }
         if (report.hasHoldingTransaction()) {
             OpenTransaction open = report.getHoldingTransaction();
             String id = open.getBegin().getId();
@@ -31,11 +27,5 @@ final class TransactionReports {
                     .setTransactionBeginMillis(open.getBegin().getMillis())
                     .setTransactionalId(seesId.test(id) ? id : "");
         }
-    }
-
-    /// The part of the offsets `held` that counts for a consumer's lag.
-    static OffsetRange counted(PartitionTransactions transactions, OffsetRange held) {
-        long end = transactions.committedEnd().orElse(held.next());
-        return new OffsetRange(held.first(), Math.clamp(end, held.first(), held.next()));
     }
 }

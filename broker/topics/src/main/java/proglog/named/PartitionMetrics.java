@@ -10,12 +10,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
 import proglog.consensus.ReplicatedLog;
+import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
@@ -165,7 +166,7 @@ final class PartitionMetrics {
                 .formatsOfAll()
                 .forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
         measureDifferences(node);
-        measureConsumers(DEFAULT_LOG, defaultLog, held -> held, true);
+        measureConsumers(DEFAULT_LOG, defaultLog, Long.MAX_VALUE, true);
         if (!routes.reconciler().isCurrent()) {
             return;
         }
@@ -216,18 +217,13 @@ final class PartitionMetrics {
                 one -> atRisk.record(1, Attributes.of(PARTITION, name, REASON, one.label())));
     }
 
-    // Uses the reports, and so excludes what retention has deleted.
+    // The coordinator may have no replica of the partition, so this uses the reports.
     private void measureGroups(LogState partition, Map<String, Long> positions, boolean isShown) {
         if (positions.isEmpty()) {
             return;
         }
-        partition.getCopiesList().stream()
-                .flatMap(replica ->
-                        routes.node().reports().open(partition, replica.getNode()).stream())
-                .mapToLong(one -> one.hasCommittedEnd() ? one.getCommittedEnd() : one.getNext())
-                .max()
-                .ifPresent(end ->
-                        record(partition.getName(), positions, new OffsetRange(0, end), isShown));
+        LogInfo figures = routes.node().reports().replicas(partition).figures().build();
+        record(partition.getName(), positions, at -> PartitionFigures.lag(at, figures), isShown);
     }
 
     // Returns whether the partition has all its series.
@@ -265,7 +261,7 @@ final class PartitionMetrics {
         measureConsumers(
                 partition.getName(),
                 replica.log(),
-                held -> TransactionReports.counted(replica.partition().transactions(), held),
+                replica.partition().transactions().committedEnd().orElse(Long.MAX_VALUE),
                 isShown);
         return isShown;
     }
@@ -296,12 +292,18 @@ final class PartitionMetrics {
 
     // Only on the leader, so that each consumer has one series.
     private void measureConsumers(
-            String name, ReplicatedLog log, UnaryOperator<OffsetRange> counted, boolean isShown) {
+            String name, ReplicatedLog log, long committedEnd, boolean isShown) {
         if (!log.consensus().leadership().isSelf()) {
             return;
         }
         try {
-            record(name, log.positions().applied(), counted.apply(log.offsets()), isShown);
+            Map<String, Long> positions = log.positions().applied();
+            OffsetRange held = log.offsets();
+            record(
+                    name,
+                    positions,
+                    at -> Optional.of(PartitionFigures.lag(at, held, committedEnd)),
+                    isShown);
         } catch (CommitLogException _) {
             // the replica is closed
         }
@@ -309,9 +311,12 @@ final class PartitionMetrics {
 
     // Of a partition that is not shown, only the consumers that lag.
     private void record(
-            String partition, Map<String, Long> positions, OffsetRange there, boolean isShown) {
+            String partition,
+            Map<String, Long> positions,
+            LongFunction<Optional<Long>> lagAt,
+            boolean isShown) {
         positions.entrySet().stream()
-                .filter(one -> isShown || one.getValue() < there.next())
+                .filter(one -> isShown || lagAt.apply(one.getValue()).orElse(0L) > 0)
                 .sorted(Map.Entry.comparingByValue())
                 .limit(MAX_CONSUMERS)
                 .forEach(one -> {
@@ -320,9 +325,7 @@ final class PartitionMetrics {
                             Attributes.of(
                                     PARTITION, partition, CONSUMER, VisibleText.line(one.getKey()));
                     position.record(one.getValue(), consumer);
-                    lag.record(
-                            there.next() - Math.clamp(one.getValue(), there.first(), there.next()),
-                            consumer);
+                    lagAt.apply(one.getValue()).ifPresent(known -> lag.record(known, consumer));
                 });
     }
 }

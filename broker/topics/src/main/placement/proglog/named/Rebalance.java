@@ -233,7 +233,7 @@ final class Rebalance {
 
     private static long lag(LogInfo partition) {
         return joining(partition)
-                .mapToLong(replica -> partition.getNext() - replica.getNext())
+                .mapToLong(replica -> Math.max(0, partition.getNext() - replica.getNext()))
                 .sum();
     }
 

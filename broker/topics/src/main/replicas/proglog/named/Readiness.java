@@ -19,7 +19,7 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
 /// Passes while the partitions can rely on this node, so that another node may be stopped: each of
-/// its replicas votes and has caught up. Thread-safe.
+/// its replicas votes, works and has caught up. Thread-safe.
 ///
 /// Two kinds of replica are not waited for. A replica that a creation or a move brings to a ready
 /// node replaces nothing that the partition has relied on. A replica whose partition cannot elect a
@@ -146,7 +146,10 @@ final class Readiness {
                         .open(replicas.partition())
                         .map(replica -> replica.controller().catchUp());
         CopyReport report = replicas.report(node.name());
-        if (open.isEmpty() || !report.getIsOpen()) {
+        // The check `disk` reports an obstacle of the whole node.
+        boolean isStalled =
+                !replicas.works(node.name()) && node.editor().cluster().obstacle().isEmpty();
+        if (open.isEmpty() || !report.getIsOpen() || isStalled) {
             return Optional.of(Descriptions.outage(own, report));
         }
         // An election, however long, leaves a replica that has caught up as good as it was.

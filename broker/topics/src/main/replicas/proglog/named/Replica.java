@@ -320,6 +320,7 @@ final class Replica implements AutoCloseable {
 
     CopyReport report(boolean isDetailed) {
         Leadership now = log.consensus().leadership();
+        long end = end();
         CopyReport.Builder report =
                 CopyReport.newBuilder()
                         .setIsOpen(true)
@@ -327,7 +328,8 @@ final class Replica implements AutoCloseable {
                         .setUrgency(node.agenda().urgency(opened.getId()).reported())
                         .setTerm(now.term())
                         .setLeads(now.isSelf())
-                        .setNext(end())
+                        .setFirst(Math.min(state.trimmed(), end))
+                        .setNext(end)
                         .setLastIndex(JRaftGroups.lastIndex(raft))
                         .setNeedsEntry(state.cleaning().needsEntry())
                         .setIsOrphaned(controller.isOrphaned())

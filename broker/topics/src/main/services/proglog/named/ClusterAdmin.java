@@ -60,10 +60,8 @@ public final class ClusterAdmin {
 
     /// The end offset that the leader of `partition` has reported last; 0 without a leader.
     public long leaderEnd(LogState partition) {
-        return routes.leader(partition)
-                .flatMap(leader -> node.reports().open(partition, leader.name()))
-                .map(CopyReport::getNext)
-                .orElse(0L);
+        ReplicaSet replicas = node.reports().replicas(partition);
+        return replicas.hasLeader() ? replicas.end() : 0;
     }
 
     /// The Raft group that replicates the catalogue. Waits for its leader until `deadline`.

@@ -3,12 +3,15 @@ package proglog.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import proglog.OffsetRange;
 import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
@@ -52,6 +55,58 @@ final class ReplicaSetTest {
 
     private boolean isStranded() {
         return replicas().isStranded(_ -> true, false);
+    }
+
+    @Test
+    void theLeaderOfTheLatestTermSpeaksForThePartition() {
+        reports("a", open(9).setLeads(true).setTerm(1).setBytes(900));
+        reports("b", open(7).setLeads(true).setTerm(2).setFirst(3).setCommittedEnd(6).setBytes(70));
+        reports("c", open(7).setTerm(2).setBytes(700));
+        LogInfo described = new Descriptions(responses).of(partition);
+
+        assertThat(described.getLeader()).isEqualTo("b");
+        assertThat(described.getBytes()).isEqualTo(70);
+        assertThat(replicas().end()).isEqualTo(7);
+        assertThat(List.of(0, 4, 6, 99))
+                .map(at -> PartitionFigures.lag(at, described).orElseThrow())
+                .containsExactly(3L, 2L, 0L, 0L);
+    }
+
+    @Test
+    void aPartitionWithoutALeaderHasTheOffsetsOfItsLongestReplicaAndNoLag() {
+        assertThat(PartitionFigures.offsets(new Descriptions(responses).of(partition))).isEmpty();
+        reports("a", open(9));
+        reports("b", open(7));
+        LogInfo described = new Descriptions(responses).of(partition);
+
+        assertThat(PartitionFigures.offsets(described)).contains(new OffsetRange(0, 9));
+        assertThat(PartitionFigures.lag(0, described)).isEmpty();
+    }
+
+    @Test
+    void aDescriptionHasTheSameReplicasInSyncInEveryState() {
+        reports("a", open(5).setLeads(true));
+        var states =
+                List.of(
+                        open(5),
+                        open(5).setIsBehind(true),
+                        open(1).setIsBehind(true),
+                        open(5).setProblem("stalled"),
+                        CopyReport.newBuilder());
+        for (Phase phase : EnumSet.complementOf(EnumSet.of(Phase.UNRECOGNIZED))) {
+            for (boolean isLeaving : List.of(false, true)) {
+                var replica =
+                        partition.getCopies(1).toBuilder().setPhase(phase).setIsLeaving(isLeaving);
+                partition = partition.toBuilder().setCopies(1, replica).build();
+                for (CopyReport.Builder state : states) {
+                    reports("b", state);
+
+                    assertThat(PartitionFigures.inSync(new Descriptions(responses).of(partition)))
+                            .as("%s%s", replica, state)
+                            .isEqualTo(replicas().inSync());
+                }
+            }
+        }
     }
 
     @Test

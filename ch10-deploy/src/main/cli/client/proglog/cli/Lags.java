@@ -6,16 +6,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import proglog.OffsetRange;
 import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 
-/// Measures how far consumers are behind. Immutable.
-///
-/// As in Kafka, a lag counts offsets, also those whose records compaction has removed. But it ends
-/// with the last committed record, so that a `read_committed` consumer reaches zero.
+/// The lag of positions in logs whose offsets a command has just read. Immutable.
 ///
 /// @param committedEnds of the partitions that end in aborted or undecided records, by name
 record Lags(Map<String, Long> committedEnds) {
 
-    static Lags in(List<LogInfo> partitions) {
+    private static Lags in(List<LogInfo> partitions) {
         return new Lags(
                 partitions.stream()
                         .filter(LogInfo::hasCommittedEnd)
@@ -32,7 +30,7 @@ record Lags(Map<String, Long> committedEnds) {
 
     /// The lag of `position` in `log`, which has the offsets `there`.
     long of(Optional<String> log, long position, OffsetRange there) {
-        long end = Math.min(there.next(), log.map(committedEnds::get).orElse(Long.MAX_VALUE));
-        return Math.max(0, end - Math.max(position, there.first()));
+        return PartitionFigures.lag(
+                position, there, log.map(committedEnds::get).orElse(Long.MAX_VALUE));
     }
 }

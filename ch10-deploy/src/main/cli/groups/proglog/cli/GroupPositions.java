@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import proglog.OffsetRange;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 
 /// The positions of Kafka's consumer groups in all logs.
 final class GroupPositions {
@@ -35,12 +35,7 @@ final class GroupPositions {
             positions(cluster, log)
                     .forEach((name, position) -> {
                         if (name.startsWith(PREFIX)) {
-                            long lag =
-                                    Lags.in(List.of(log))
-                                            .of(
-                                                    Optional.of(log.getName()),
-                                                    position,
-                                                    new OffsetRange(log.getFirst(), log.getNext()));
+                            long lag = PartitionFigures.lag(position, log).orElseThrow();
                             rows.add(
                                     List.of(
                                             name.substring(PREFIX.length()),

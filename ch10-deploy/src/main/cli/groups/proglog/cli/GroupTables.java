@@ -10,19 +10,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import proglog.OffsetRange;
 import proglog.logs.v1.GroupInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 
 /// Shows Kafka's consumer groups with their lag in some logs. A dash stands for what is absent, and
 /// a question mark for what is unknown because a partition has no leader. Immutable.
 final class GroupTables {
 
     private final Map<String, LogInfo> logs = new HashMap<>();
-    private final Lags ends;
 
     GroupTables(List<LogInfo> shown) {
-        ends = Lags.in(shown);
         shown.forEach(log -> logs.put(log.getName(), log));
     }
 
@@ -84,7 +82,9 @@ final class GroupTables {
                             one.getTopic(),
                             String.valueOf(one.getPartition()),
                             Objects.toString(committed.get(one.getLog()), "-"),
-                            range(one).map(there -> String.valueOf(there.next())).orElse("?"),
+                            log(one).flatMap(PartitionFigures::leadersOffsets)
+                                    .map(there -> String.valueOf(there.next()))
+                                    .orElse("?"),
                             lag(List.of(one), committed),
                             owners.getOrDefault(one.getLog(), "-")));
         }
@@ -118,10 +118,8 @@ final class GroupTables {
                 .toList();
     }
 
-    private Optional<OffsetRange> range(GroupInfo.Partition partition) {
-        return Optional.ofNullable(logs.get(partition.getLog()))
-                .filter(log -> !log.getLeader().isEmpty())
-                .map(log -> new OffsetRange(log.getFirst(), log.getNext()));
+    private Optional<LogInfo> log(GroupInfo.Partition partition) {
+        return Optional.ofNullable(logs.get(partition.getLog()));
     }
 
     private String lag(List<GroupInfo.Partition> partitions, Map<String, Long> committed) {
@@ -129,10 +127,7 @@ final class GroupTables {
         for (GroupInfo.Partition partition : partitions) {
             Long position = committed.get(partition.getLog());
             if (position != null) {
-                lags.add(
-                        range(partition)
-                                .map(there ->
-                                        ends.of(Optional.of(partition.getLog()), position, there)));
+                lags.add(log(partition).flatMap(log -> PartitionFigures.lag(position, log)));
             }
         }
         if (lags.contains(Optional.<Long>empty())) {

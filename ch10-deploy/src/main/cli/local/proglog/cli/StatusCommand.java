@@ -1,12 +1,12 @@
 package proglog.cli;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import proglog.StandardOutput;
@@ -19,10 +19,10 @@ import proglog.grpc.WaitNotice;
         description = {
             "Prints the role and progress of each node of the local cluster in the default log. The"
                 + " lag is the number of Raft entries that a node is behind, as reported by the"
-                + " leader. Standard error shows the cluster's format, the nodes that are draining,"
-                + " whose files or settings differ, or that have a listener without TLS, and a"
-                + " table of the partitions. While the cluster does not run, the command prints the"
-                + " node of `proglog dev`, if there is one."
+                + " leader. Standard error shows the cluster's format, the nodes that are not ready"
+                + " or draining, whose files or settings differ, or that have a listener without"
+                + " TLS, and a table of the partitions. While the cluster does not run, the command"
+                + " prints the node of `proglog dev`, if there is one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -36,6 +36,7 @@ import proglog.grpc.WaitNotice;
 final class StatusCommand extends LocalCommand {
 
     private static final String NOTHING = "-";
+    private static final Duration PROBE = Duration.ofSeconds(2);
 
     StatusCommand(CommandContext context) {
         super(context);
@@ -177,12 +178,20 @@ final class StatusCommand extends LocalCommand {
         return isHealthy ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    // Each node of this version knows about all nodes.
     private void printNotes(Map<String, NodeMetrics> responding) throws IOException {
-        (responding.containsKey(DevCommand.NODE)
-                        ? Stream.of(inPlaceOfDev())
+        List<LocalNode> nodes =
+                responding.containsKey(DevCommand.NODE)
+                        ? List.of(inPlaceOfDev())
                         : directory().nodes().stream()
-                                .filter(node -> responding.containsKey(node.name())))
+                                .filter(node -> responding.containsKey(node.name()))
+                                .toList();
+        for (LocalNode node : nodes) {
+            String name = responding.containsKey(DevCommand.NODE) ? DevCommand.NODE : node.name();
+            ReadyWait.problem(node, PROBE)
+                    .ifPresent(why -> err().println(name + " is not ready: " + why));
+        }
+        // Each node of this version knows about all nodes.
+        nodes.stream()
                 .flatMap(node -> ConsoleNotes.of(node).stream())
                 .findFirst()
                 .ifPresent(notes -> notes.print(err()));

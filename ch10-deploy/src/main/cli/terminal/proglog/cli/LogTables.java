@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import proglog.OffsetRange;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 
 /// Prints the state of partitions.
 final class LogTables {
@@ -32,8 +33,8 @@ final class LogTables {
             table.add(
                     List.of(
                             log.getName(),
-                            offsets(log).toString(),
-                            size(log.getBytes()),
+                            knownOffsets(log),
+                            knownSize(log),
                             log.getLeader().isEmpty() ? "none" : log.getLeader(),
                             replicas(log)));
         }
@@ -79,8 +80,8 @@ final class LogTables {
     /// All about one log, with a row for each replica.
     static void print(LogInfo log, PrintWriter out) {
         Table facts = new Table("log", log.getName());
-        facts.add(List.of("offsets", offsets(log).toString()));
-        facts.add(List.of("size", size(log.getBytes())));
+        facts.add(List.of("offsets", knownOffsets(log)));
+        facts.add(List.of("size", knownSize(log)));
         facts.add(List.of("keeps", kept(log)));
         facts.add(List.of("files", "logs/" + HexFormat.of().toHexDigits(log.getId())));
         settings(log).forEach(setting -> facts.add(List.of("config", setting)));
@@ -133,6 +134,14 @@ final class LogTables {
 
     static OffsetRange offsets(LogInfo log) {
         return new OffsetRange(log.getFirst(), log.getNext());
+    }
+
+    static String knownOffsets(LogInfo log) {
+        return PartitionFigures.offsets(log).map(OffsetRange::toString).orElse("?");
+    }
+
+    static String knownSize(LogInfo log) {
+        return PartitionFigures.offsets(log).map(_ -> size(log.getBytes())).orElse("?");
     }
 
     /// Its chosen settings, each as `name=value`.

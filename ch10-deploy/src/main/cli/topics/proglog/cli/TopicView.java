@@ -8,12 +8,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.named.PartitionFigures;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The state of a topic, as tables and as JSON. A question mark stands for what is unknown because
-/// no replica of a partition works. Immutable.
+/// no replica of a partition responds. Immutable.
 ///
 /// @param logs all partitions, in order
 /// @param filter chooses the partitions that get a row
@@ -27,13 +28,11 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
         }
 
         boolean isKnown() {
-            return hasLeader() || !nodes(replica -> replica.getProblem().isEmpty()).isEmpty();
+            return PartitionFigures.offsets(log).isPresent();
         }
 
         List<String> inSync() {
-            return nodes(replica ->
-                    replica.getRole() != CopyInfo.Role.ROLE_JOINING
-                            && replica.getProblem().isEmpty());
+            return PartitionFigures.inSync(log);
         }
 
         /// The number of replicas, without the additional one that a move needs.
@@ -42,7 +41,7 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
         }
 
         boolean isUnderReplicated() {
-            return log.hasMissing() ? log.getMissing() > 0 : inSync().size() < factor();
+            return PartitionFigures.isUnderReplicated(log);
         }
 
         /// Whether it tolerates too few failures, although its replicas are in sync.
@@ -91,8 +90,8 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
                                 one.hasLeader() ? one.log.getLeader() : "none",
                                 LogTables.replicas(one.log),
                                 one.inSync().isEmpty() ? "none" : String.join(", ", one.inSync()),
-                                one.isKnown() ? LogTables.offsets(one.log).toString() : "?",
-                                one.isKnown() ? LogTables.size(one.log.getBytes()) : "?"));
+                                LogTables.knownOffsets(one.log),
+                                LogTables.knownSize(one.log)));
             }
         }
         return table;
