@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
@@ -23,6 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
+import proglog.Deadline;
+import proglog.named.TopicBatch;
 import proglog.named.TopicSetting;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
@@ -41,14 +45,20 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
 
     DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
+        var once = new FutureTask<>(() -> KafkaErrors.requireCurrent(topics), true);
+        Runnable refresh =
+                () -> {
+                    once.run();
+                    var _ = Deadline.never().await(once);
+                };
         for (DescribeConfigsResource asked : request.resources().stream().distinct().toList()) {
             DescribeConfigsResult result =
                     new DescribeConfigsResult()
                             .setResourceType(asked.resourceType())
                             .setResourceName(asked.resourceName());
             ApiError error =
-                    KafkaErrors.ofTopic(
-                            () -> describe(asked, request.includeSynonyms(), caller, result));
+                    KafkaErrors.ofTopic(() ->
+                            describe(asked, request.includeSynonyms(), caller, refresh, result));
             if (!request.includeDocumentation()) {
                 result.configs().forEach(one -> one.setDocumentation(null));
             }
@@ -64,14 +74,16 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             DescribeConfigsResource asked,
             boolean withSynonyms,
             Caller caller,
+            Runnable refresh,
             DescribeConfigsResult result) {
         List<String> wanted = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
         if (asked.resourceType() == GROUP) {
             caller.requireOnGroup(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
-            new GroupConfig(topics, asked.resourceName())
-                    .describe(withSynonyms).stream()
-                            .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
-                            .forEach(result.configs()::add);
+            GroupConfig group = new GroupConfig(topics, asked.resourceName());
+            refresh.run();
+            group.describe(withSynonyms).stream()
+                    .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
+                    .forEach(result.configs()::add);
         } else if (asked.resourceType() != TOPIC) {
             caller.requireToSeeClusterSettings();
         }
@@ -87,7 +99,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         }
         caller.requireOnTopic(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
         TopicsApi.requireName(asked.resourceName());
-        KafkaErrors.requireCurrent(topics);
+        refresh.run();
         topics.settings(KafkaErrors.partitions(topics, asked.resourceName()).getFirst()).stream()
                 .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                 .forEach(one ->
@@ -138,6 +150,8 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
                         "resource",
                         request.resources().stream()
                                 .map(one -> new Resource(one.resourceType(), one.resourceName())));
+        TopicBatch batch = topics.admin().batch(request.validateOnly());
+        Items items = new Items();
         for (var asked : request.resources()) {
             var settings =
                     asked.configs().stream()
@@ -147,25 +161,29 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
                                             .setValue(one.value())
                                             .setConfigOperation(OpType.SET.id()))
                             .toList();
-            ApiError error =
-                    change(
-                            new Resource(asked.resourceType(), asked.resourceName()),
-                            repeats,
-                            request.validateOnly(),
-                            caller,
-                            settings,
-                            (chosen, all) -> {
-                                chosen.clear();
-                                TopicConfig.alter(chosen, settings, all);
-                            });
-            response.responses()
-                    .add(
-                            new AlterConfigsResponseData.AlterConfigsResourceResponse()
-                                    .setResourceType(asked.resourceType())
-                                    .setResourceName(asked.resourceName())
-                                    .setErrorCode(error.error().code())
+            var resource = new Resource(asked.resourceType(), asked.resourceName());
+            var result =
+                    new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                            .setResourceType(resource.type())
+                            .setResourceName(resource.name());
+            response.responses().add(result);
+            items.add(
+                    () ->
+                            change(
+                                    resource,
+                                    repeats,
+                                    batch,
+                                    caller,
+                                    settings,
+                                    (chosen, all) -> {
+                                        chosen.clear();
+                                        TopicConfig.alter(chosen, settings, all);
+                                    }),
+                    error ->
+                            result.setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
+        items.finish();
         return response;
     }
 
@@ -177,61 +195,60 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
                         "resource",
                         request.resources().stream()
                                 .map(one -> new Resource(one.resourceType(), one.resourceName())));
+        TopicBatch batch = topics.admin().batch(request.validateOnly());
+        Items items = new Items();
         for (var asked : request.resources()) {
-            ApiError error =
-                    change(
-                            new Resource(asked.resourceType(), asked.resourceName()),
-                            repeats,
-                            request.validateOnly(),
-                            caller,
-                            asked.configs(),
-                            (chosen, all) -> TopicConfig.alter(chosen, asked.configs(), all));
-            response.responses()
-                    .add(
-                            new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
-                                    .setResourceType(asked.resourceType())
-                                    .setResourceName(asked.resourceName())
-                                    .setErrorCode(error.error().code())
+            var resource = new Resource(asked.resourceType(), asked.resourceName());
+            var result =
+                    new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                            .setResourceType(resource.type())
+                            .setResourceName(resource.name());
+            response.responses().add(result);
+            items.add(
+                    () ->
+                            change(
+                                    resource,
+                                    repeats,
+                                    batch,
+                                    caller,
+                                    asked.configs(),
+                                    (chosen, all) ->
+                                            TopicConfig.alter(chosen, asked.configs(), all)),
+                    error ->
+                            result.setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
+        items.finish();
         return response;
     }
 
-    private ApiError change(
+    private Supplier<?> change(
             Resource resource,
             Repeats<Resource> repeats,
-            boolean onlyChecks,
+            TopicBatch batch,
             Caller caller,
             Collection<AlterableConfig> operations,
             BiConsumer<Map<String, String>, List<TopicSetting>> change) {
-        return TopicConfig.attempt(() -> {
-            repeats.requireOnce(resource);
-            if (resource.type() == GROUP) {
-                caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
-                new GroupConfig(topics, resource.name()).change(change, onlyChecks);
-                return;
-            }
-            if (resource.type() != TOPIC) {
-                caller.requireToConfigureCluster();
-            }
-            if (resource.type() == BROKER) {
-                BrokerConfig.requireNoChange(operations);
-                return;
-            }
-            if (resource.type() != TOPIC || resource.name().isEmpty()) { // or the defaults of all
-                throw Errors.INVALID_REQUEST.exception(
-                        "only the settings of a topic or a group can be changed");
-            }
-            TopicsApi.requireName(resource.name());
-            LogState first =
-                    TopicsApi.managed(
-                                    topics,
-                                    resource.name(),
-                                    caller,
-                                    Operation.OPERATION_ALTER_CONFIGS)
-                            .getFirst();
-            topics.configure(
-                    first, chosen -> change.accept(chosen, topics.settings(first)), onlyChecks);
-        });
+        repeats.requireOnce(resource);
+        if (resource.type() == GROUP) {
+            caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
+            return new GroupConfig(topics, resource.name()).change(change, batch);
+        }
+        if (resource.type() != TOPIC) {
+            caller.requireToConfigureCluster();
+        }
+        if (resource.type() == BROKER) {
+            BrokerConfig.requireNoChange(operations);
+            return () -> resource;
+        }
+        if (resource.type() != TOPIC || resource.name().isEmpty()) { // or the defaults of all
+            throw Errors.INVALID_REQUEST.exception(
+                    "only the settings of a topic or a group can be changed");
+        }
+        TopicsApi.requireName(resource.name());
+        caller.requireOnTopic(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
+        batch.refresh();
+        LogState first = KafkaErrors.partitions(topics, resource.name()).getFirst();
+        return batch.configure(first, chosen -> change.accept(chosen, topics.settings(first)));
     }
 }

@@ -3,11 +3,13 @@ package proglog.kafka;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
+import proglog.named.TopicBatch;
 import proglog.named.TopicSetting;
 import proglog.named.Topics;
 import proglog.named.v1.GroupEntry;
@@ -23,7 +25,6 @@ record GroupConfig(Topics topics, String name) {
     }
 
     List<DescribeConfigsResourceResult> describe(boolean withSynonyms) {
-        KafkaErrors.requireCurrent(topics);
         return settings().stream()
                 .map(one ->
                         TopicConfig.described(one, ConfigSource.GROUP_CONFIG, withSynonyms)
@@ -49,13 +50,13 @@ record GroupConfig(Topics topics, String name) {
     }
 
     /// Lets `change` edit the chosen settings, and stores them if all are valid.
-    void change(BiConsumer<Map<String, String>, List<TopicSetting>> change, boolean onlyChecks) {
-        topics.configureGroup(
+    Supplier<?> change(
+            BiConsumer<Map<String, String>, List<TopicSetting>> change, TopicBatch batch) {
+        return batch.configureGroup(
                 name,
                 chosen -> {
                     change.accept(chosen, settings());
                     chosen.replaceAll((key, value) -> GroupSetting.named(key).checked(value));
-                },
-                onlyChecks);
+                });
     }
 }

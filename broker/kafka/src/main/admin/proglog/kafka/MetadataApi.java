@@ -3,11 +3,13 @@ package proglog.kafka;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -25,6 +27,7 @@ import proglog.Deadline;
 import proglog.HostPort;
 import proglog.LogUnavailableException;
 import proglog.grpc.RejectedException;
+import proglog.named.TopicBatch;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -85,12 +88,15 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                     .setHost(address.host())
                                     .setPort(address.port()));
         }
+        List<MetadataResponseTopic> missing = new ArrayList<>();
         for (MetadataRequestTopic topic : asked) {
             MetadataResponseTopic described =
                     describe(topic, name(topic, names), brokers, isCurrent, isUsable, caller);
             // As in Kafka, the response that creates a topic tells the client to ask again.
-            if (mayCreate && described.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
-                described.setErrorCode(create(topic.name(), caller).code());
+            if (mayCreate
+                    && described.name() != null
+                    && described.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+                missing.add(described);
             }
             if (request.data().includeTopicAuthorizedOperations()
                     && described.errorCode() == Errors.NONE.code()) {
@@ -104,6 +110,11 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
             if (!request.isAllTopics() || described.errorCode() == Errors.NONE.code()) {
                 response.topics().add(described);
             }
+        }
+        if (autoCreated == 0) {
+            missing.forEach(topic -> reportNotCreated(topic.name()));
+        } else if (!missing.isEmpty()) {
+            create(missing, caller);
         }
         return response;
     }
@@ -152,40 +163,53 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 : names.getOrDefault(asked.topicId(), "");
     }
 
-    // Returns the error for the client; another client may have created the topic first.
-    private Errors create(String topic, Caller caller) {
-        if (autoCreated == 0) {
-            String advice =
-                    DevAdvice.choose(
-                            "start proglog dev without KAFKA_AUTO_CREATE_TOPICS_ENABLE=false",
-                            "set kafka-auto-create");
-            KafkaErrors.report(
-                    new ApiError(
-                            Errors.POLICY_VIOLATION,
-                            NOT_CREATED.formatted(
-                                    topic, "run proglog topic create, or " + advice)));
-            return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    private static void reportNotCreated(String topic) {
+        String advice =
+                DevAdvice.choose(
+                        "start proglog dev without KAFKA_AUTO_CREATE_TOPICS_ENABLE=false",
+                        "set kafka-auto-create");
+        KafkaErrors.report(
+                new ApiError(
+                        Errors.POLICY_VIOLATION,
+                        NOT_CREATED.formatted(topic, "run proglog topic create, or " + advice)));
+    }
+
+    private void create(List<MetadataResponseTopic> missing, Caller caller) {
+        TopicBatch batch = topics.admin().batch(false);
+        Items items = new Items();
+        for (MetadataResponseTopic topic : missing) {
+            items.add(
+                    () -> {
+                        caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_CREATE);
+                        var outcome = batch.createOnFirstUse(topic.name(), autoCreated);
+                        return () -> created(topic.name(), outcome);
+                    },
+                    error -> topic.setErrorCode(afterCreation(topic.name(), error).code()));
         }
-        ApiError error =
-                KafkaErrors.ofTopic(() -> {
-                    caller.requireOnClusterOrTopic(topic, Operation.OPERATION_CREATE);
-                    try {
-                        topics.createOnFirstUse(topic, autoCreated);
-                    } catch (RejectedException reserved) {
-                        throw Errors.INVALID_TOPIC_EXCEPTION.exception(reserved.getMessage());
-                    } catch (StatusRuntimeException rejection) {
-                        if (rejection.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
-                            // Clients retry any other error until their timeout.
-                            Errors code =
-                                    rejection.getCause() instanceof RejectedException
-                                            ? Errors.INVALID_TOPIC_EXCEPTION
-                                            : Errors.POLICY_VIOLATION;
-                            throw code.exception(
-                                    NOT_CREATED.formatted(
-                                            topic, rejection.getStatus().getDescription()));
-                        }
-                    }
-                });
+        items.finish();
+    }
+
+    private static List<LogState> created(String topic, Supplier<List<LogState>> outcome) {
+        try {
+            return outcome.get();
+        } catch (RejectedException reserved) {
+            throw Errors.INVALID_TOPIC_EXCEPTION.exception(reserved.getMessage());
+        } catch (StatusRuntimeException rejection) {
+            if (rejection.getStatus().getCode() == Status.Code.ALREADY_EXISTS) {
+                throw rejection;
+            }
+            // Clients retry any other error until their timeout.
+            Errors code =
+                    rejection.getCause() instanceof RejectedException
+                            ? Errors.INVALID_TOPIC_EXCEPTION
+                            : Errors.POLICY_VIOLATION;
+            throw code.exception(
+                    NOT_CREATED.formatted(topic, rejection.getStatus().getDescription()));
+        }
+    }
+
+    // Returns the error for the client; another client may have created the topic first.
+    private Errors afterCreation(String topic, ApiError error) {
         boolean isFinal =
                 error.is(Errors.POLICY_VIOLATION)
                         || error.is(Errors.INVALID_TOPIC_EXCEPTION)

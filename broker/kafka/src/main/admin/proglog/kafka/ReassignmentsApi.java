@@ -3,6 +3,8 @@ package proglog.kafka;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
@@ -15,6 +17,7 @@ import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterRepl
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
+import proglog.named.TopicBatch;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
 
@@ -32,7 +35,8 @@ record ReassignmentsApi(Topics topics) {
                                         request.timeoutMs(),
                                         Limits.PATIENCE.toMillis(),
                                         Limits.IDLE.toMillis())));
-        ApiError stale = KafkaErrors.ofTopic(() -> topics.refresh(deadline));
+        TopicBatch batch = topics.admin().batch(false, deadline, Optional.empty());
+        ApiError stale = KafkaErrors.ofTopic(batch::refresh);
         if (stale.isFailure()) {
             throw stale.exception();
         }
@@ -41,25 +45,22 @@ record ReassignmentsApi(Topics topics) {
                 new AlterPartitionReassignmentsResponseData()
                         .setAllowReplicationFactorChange(mayResize)
                         .setErrorMessage(null);
+        Items items = new Items();
         for (var topic : request.topics()) {
             var ofTopic = new ReassignableTopicResponse().setName(topic.name());
             response.responses().add(ofTopic);
             for (ReassignablePartition asked : topic.partitions()) {
-                ApiError error =
-                        TopicConfig.attempt(() ->
-                                alter(
-                                        managed(topic.name(), asked.partitionIndex(), caller),
-                                        asked,
-                                        mayResize,
-                                        deadline));
-                ofTopic.partitions()
-                        .add(
-                                new ReassignablePartitionResponse()
-                                        .setPartitionIndex(asked.partitionIndex())
-                                        .setErrorCode(error.error().code())
+                int index = asked.partitionIndex();
+                var result = new ReassignablePartitionResponse().setPartitionIndex(index);
+                ofTopic.partitions().add(result);
+                items.add(
+                        () -> alter(managed(topic.name(), index, caller), asked, mayResize, batch),
+                        error ->
+                                result.setErrorCode(error.error().code())
                                         .setErrorMessage(error.message()));
             }
         }
+        items.finish();
         return response;
     }
 
@@ -69,11 +70,10 @@ record ReassignmentsApi(Topics topics) {
                 .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
     }
 
-    private void alter(
-            LogState partition, ReassignablePartition asked, boolean mayResize, Deadline deadline) {
+    private Supplier<?> alter(
+            LogState partition, ReassignablePartition asked, boolean mayResize, TopicBatch batch) {
         if (asked.replicas() == null) {
-            topics.admin().cancelReassignment(partition, deadline);
-            return;
+            return batch.cancelReassignment(partition);
         }
         List<String> nodes = new BrokerLists(Brokers.of(topics)).nodes(asked.replicas(), partition);
         long present =
@@ -83,7 +83,7 @@ record ReassignmentsApi(Topics topics) {
                     "the replication factor would change from %s to %s"
                             .formatted(present, nodes.size()));
         }
-        topics.admin().reassign(partition, nodes, deadline);
+        return batch.reassign(partition, nodes);
     }
 
     /// A node has one log directory, so a replica is either there already or cannot go there.

@@ -2,10 +2,13 @@ package proglog.kafka;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -22,8 +25,8 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
+import proglog.named.TopicBatch;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
 import proglog.named.v1.RuleEntry.Operation;
@@ -38,40 +41,33 @@ record TopicsApi(Topics topics, int usualPartitions) {
 
     CreateTopicsResponseData create(CreateTopicsRequestData request, Caller caller) {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
-        Deadline leaders = forLeaders(request.timeoutMs());
+        TopicBatch batch = batch(request.validateOnly(), request.timeoutMs());
+        Items items = new Items();
         var repeats = new Repeats<>("topic", request.topics().stream().map(CreatableTopic::name));
         for (CreatableTopic topic : request.topics()) {
             CreatableTopicResult result = new CreatableTopicResult().setName(topic.name());
-            ApiError error =
-                    TopicConfig.attempt(() -> {
+            items.add(
+                    () -> {
                         caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_CREATE);
                         repeats.requireOnce(topic.name());
-                        create(topic, request.validateOnly(), leaders, result);
-                        if (!caller.mayOnTopic(
-                                topic.name(), Operation.OPERATION_DESCRIBE_CONFIGS)) {
-                            withoutSettings(result);
-                        }
-                    });
+                        return create(topic, batch, caller, result);
+                    },
+                    error ->
+                            result.setErrorCode(error.error().code())
+                                    .setErrorMessage(error.message()));
             if (response.topics().find(topic.name()) == null) {
-                response.topics()
-                        .add(
-                                result.setErrorCode(error.error().code())
-                                        .setErrorMessage(error.message()));
+                response.topics().add(result);
             }
         }
+        items.finish();
         return response;
     }
 
-    private static void withoutSettings(CreatableTopicResult result) {
-        result.setConfigs(List.of())
-                .setNumPartitions(NOT_SET)
-                .setReplicationFactor((short) NOT_SET)
-                .setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
-    }
-
     // The response must reach the client before it gives up.
-    private static Deadline forLeaders(int timeoutMillis) {
-        return Deadline.after(Duration.ofMillis(timeoutMillis / 2)).atMost(Limits.PATIENCE);
+    private TopicBatch batch(boolean onlyChecks, int timeoutMillis) {
+        Deadline leaders =
+                Deadline.after(Duration.ofMillis(timeoutMillis / 2)).atMost(Limits.PATIENCE);
+        return topics.admin().batch(onlyChecks, Deadline.never(), Optional.of(leaders));
     }
 
     static void requireName(String topic) {
@@ -85,7 +81,6 @@ record TopicsApi(Topics topics, int usualPartitions) {
     // first.
     // Whether a topic that was created on first use can be adopted is decided later.
     private void requireNew(String topic) {
-        topics.refresh(Deadline.never());
         if (topics.partitions(topic).stream().anyMatch(partition -> !partition.getIsImplicit())) {
             throw Errors.TOPIC_ALREADY_EXISTS.exception(
                     "there is a topic '%s' already; choose another name, or delete it first"
@@ -93,12 +88,10 @@ record TopicsApi(Topics topics, int usualPartitions) {
         }
     }
 
-    private void create(
-            CreatableTopic topic,
-            boolean onlyChecks,
-            Deadline leaders,
-            CreatableTopicResult result) {
+    private Supplier<?> create(
+            CreatableTopic topic, TopicBatch batch, Caller caller, CreatableTopicResult result) {
         requireName(topic.name());
+        batch.refresh();
         requireNew(topic.name());
         List<List<String>> replicas = assigned(topic);
         int nodes = topics.brokers().size();
@@ -111,14 +104,20 @@ record TopicsApi(Topics topics, int usualPartitions) {
         int partitions = topic.numPartitions() == NOT_SET ? usual : topic.numPartitions();
         Map<String, String> settings = TopicConfig.read(topic.configs());
         requireGrowth(0, partitions);
-        LogState first = add(topic.name(), 0, partitions, replicas, settings, onlyChecks, leaders);
-        result.setNumPartitions(partitions)
-                .setReplicationFactor((short) Math.min(3, nodes))
-                .setTopicId(TopicIds.of(List.of(first)))
-                .setConfigs(
-                        topics.settings(first).stream()
-                                .map(one -> TopicConfig.created(one, settings))
-                                .toList());
+        var created = batch.create(topic.name(), 0, partitions, settings, replicas);
+        return () -> {
+            LogState first = created.get().getFirst();
+            result.setTopicId(TopicIds.of(List.of(first)));
+            if (!caller.mayOnTopic(topic.name(), Operation.OPERATION_DESCRIBE_CONFIGS)) {
+                return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+            }
+            return result.setNumPartitions(partitions)
+                    .setReplicationFactor((short) Math.min(3, nodes))
+                    .setConfigs(
+                            topics.settings(first).stream()
+                                    .map(one -> TopicConfig.created(one, settings))
+                                    .toList());
+        };
     }
 
     // Empty if the cluster is to place the replicas.
@@ -153,64 +152,39 @@ record TopicsApi(Topics topics, int usualPartitions) {
         }
     }
 
-    private LogState add(
-            String topic,
-            int from,
-            int to,
-            List<List<String>> replicas,
-            Map<String, String> settings,
-            boolean onlyChecks,
-            Deadline leaders) {
-        if (!replicas.isEmpty()) {
-            return topics.admin().createOn(replicas, topic, from, settings, onlyChecks, leaders);
-        }
-        return onlyChecks
-                ? topics.check(topic, from, to, settings)
-                : topics.create(topic, from, to, settings, leaders).getFirst();
-    }
-
     CreatePartitionsResponseData grow(CreatePartitionsRequestData request, Caller caller) {
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
-        Deadline leaders = forLeaders(request.timeoutMs());
+        TopicBatch batch = batch(request.validateOnly(), request.timeoutMs());
+        Items items = new Items();
         var repeats =
                 new Repeats<>("topic", request.topics().stream().map(CreatePartitionsTopic::name));
         for (CreatePartitionsTopic topic : request.topics()) {
-            ApiError error =
-                    TopicConfig.attempt(() -> {
+            var result = new CreatePartitionsTopicResult().setName(topic.name());
+            response.results().add(result);
+            items.add(
+                    () -> {
                         repeats.requireOnce(topic.name());
-                        int before =
-                                managed(topics, topic.name(), caller, Operation.OPERATION_ALTER)
-                                        .size();
-                        requireGrowth(before, topic.count());
-                        var _ =
-                                add(
-                                        topic.name(),
-                                        before,
-                                        topic.count(),
-                                        assigned(topic, topic.count() - before),
-                                        Map.of(),
-                                        request.validateOnly(),
-                                        leaders);
+                        return grow(topic, batch, caller);
+                    },
+                    error -> {
+                        Errors code =
+                                error.is(Errors.TOPIC_ALREADY_EXISTS)
+                                        ? Errors.INVALID_PARTITIONS
+                                        : error.error();
+                        result.setErrorCode(code.code()).setErrorMessage(error.message());
                     });
-            Errors code =
-                    error.is(Errors.TOPIC_ALREADY_EXISTS)
-                            ? Errors.INVALID_PARTITIONS
-                            : error.error();
-            response.results()
-                    .add(
-                            new CreatePartitionsTopicResult()
-                                    .setName(topic.name())
-                                    .setErrorCode(code.code())
-                                    .setErrorMessage(error.message()));
         }
+        items.finish();
         return response;
     }
 
-    /// The present partitions of `topic`, on which `caller` may perform `operation`.
-    static List<LogState> managed(Topics topics, String topic, Caller caller, Operation operation) {
-        caller.requireOnTopic(topic, operation);
-        topics.refresh(Deadline.never());
-        return KafkaErrors.partitions(topics, topic);
+    private Supplier<?> grow(CreatePartitionsTopic topic, TopicBatch batch, Caller caller) {
+        caller.requireOnTopic(topic.name(), Operation.OPERATION_ALTER);
+        batch.refresh();
+        int before = KafkaErrors.partitions(topics, topic.name()).size();
+        requireGrowth(before, topic.count());
+        List<List<String>> replicas = assigned(topic, topic.count() - before);
+        return batch.create(topic.name(), before, topic.count(), Map.of(), replicas);
     }
 
     DeleteTopicsResponseData delete(DeleteTopicsRequestData request, Caller caller) {
@@ -219,26 +193,34 @@ record TopicsApi(Topics topics, int usualPartitions) {
         List<DeleteTopicState> asked = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> asked.add(new DeleteTopicState().setName(name)));
         var repeats = new Repeats<>("topic", asked.stream());
+        TopicBatch batch = topics.admin().batch(false);
+        Items items = new Items();
+        Map<Uuid, List<LogState>> byId = new HashMap<>(); // filled for the first id
         for (DeleteTopicState topic : new LinkedHashSet<>(asked)) {
             var result =
                     new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId());
-            ApiError error =
-                    KafkaErrors.ofTopic(() -> {
+            items.add(
+                    () -> {
                         repeats.requireOnce(topic);
-                        List<LogState> partitions = toDelete(topic, caller);
+                        List<LogState> partitions = toDelete(topic, batch, byId, caller);
                         result.setName(partitions.getFirst().getName())
                                 .setTopicId(TopicIds.of(partitions));
-                        topics.delete(partitions.getFirst());
-                    });
-            response.responses()
-                    .add(
+                        return batch.delete(partitions.getFirst());
+                    },
+                    error ->
                             result.setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
+            response.responses().add(result);
         }
+        items.finish();
         return response;
     }
 
-    private List<LogState> toDelete(DeleteTopicState asked, Caller caller) {
+    private List<LogState> toDelete(
+            DeleteTopicState asked,
+            TopicBatch batch,
+            Map<Uuid, List<LogState>> byId,
+            Caller caller) {
         if ((asked.name() == null) == asked.topicId().equals(Uuid.ZERO_UUID)) {
             throw Errors.INVALID_REQUEST.exception("give either the name of a topic or its id");
         }
@@ -249,18 +231,19 @@ record TopicsApi(Topics topics, int usualPartitions) {
                     caller.requireToSee(asked.name());
                 }
             }
-            topics.refresh(Deadline.never());
+            batch.refresh();
             List<LogState> named = KafkaErrors.partitions(topics, asked.name());
             caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
             return named;
         }
-        topics.refresh(Deadline.never());
-        List<LogState> partitions =
-                topics.all().values().stream()
-                        .filter(one -> TopicIds.of(one).equals(asked.topicId()))
-                        .findAny()
-                        .orElseThrow(
-                                () -> Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id"));
+        batch.refresh();
+        if (byId.isEmpty()) {
+            topics.all().values().forEach(one -> byId.put(TopicIds.of(one), one));
+        }
+        List<LogState> partitions = byId.get(asked.topicId());
+        if (partitions == null) {
+            throw Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id");
+        }
         String name = partitions.getFirst().getName();
         try {
             caller.requireOnClusterOrTopic(name, Operation.OPERATION_DELETE);

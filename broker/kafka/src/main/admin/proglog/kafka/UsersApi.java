@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
@@ -21,7 +23,6 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import proglog.named.StoredAccess;
 import proglog.named.v1.AccessChanged;
@@ -88,43 +89,60 @@ record UsersApi(StoredAccess stored) {
                 Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
     }
 
+    /// @param revokes whether `edit` has taken a password away
+    private record UserChange(UnaryOperator<UserEntry> edit, BooleanSupplier revokes) {}
+
     AlterUserScramCredentialsResponseData alter(
             AlterUserScramCredentialsRequestData request, Caller caller) {
         caller.requireToAlterCluster();
-        Map<String, List<Supplier<Runnable>>> changes = new LinkedHashMap<>();
+        Map<String, List<Supplier<UserChange>>> changes = new LinkedHashMap<>();
         for (ScramCredentialDeletion one : request.deletions()) {
-            changes.computeIfAbsent(one.name(), _ -> new ArrayList<>())
-                    .add(() -> deletion(one, caller));
+            changes.computeIfAbsent(one.name(), _ -> new ArrayList<>()).add(() -> deletion(one));
         }
         for (ScramCredentialUpsertion one : request.upsertions()) {
-            changes.computeIfAbsent(one.name(), _ -> new ArrayList<>())
-                    .add(() -> upsertion(one, caller));
+            changes.computeIfAbsent(one.name(), _ -> new ArrayList<>()).add(() -> upsertion(one));
         }
         var response = new AlterUserScramCredentialsResponseData();
+        var batch = stored.changeUsers(caller.subject());
+        Items items = new Items();
         for (var ofUser : changes.entrySet()) {
-            ApiError error = KafkaErrors.ofTopic(() -> make(ofUser.getValue()));
-            response.results()
-                    .add(
-                            new AlterUserScramCredentialsResult()
-                                    .setUser(ofUser.getKey())
-                                    .setErrorCode(error.error().code())
+            var result = new AlterUserScramCredentialsResult().setUser(ofUser.getKey());
+            response.results().add(result);
+            items.add(
+                    () -> {
+                        caller.requireToAlterCluster();
+                        UserChange change = only(ofUser.getValue());
+                        Supplier<AccessChanged> outcome =
+                                batch.apply(ofUser.getKey(), change.edit());
+                        return () -> confirmed(outcome.get(), change);
+                    },
+                    error ->
+                            result.setErrorCode(error.error().code())
                                     .setErrorMessage(error.message()));
         }
+        items.finish();
         return response;
     }
 
+    private static AccessChanged confirmed(AccessChanged changed, UserChange change) {
+        if (change.revokes().getAsBoolean()) {
+            Revocations.requireFinal(changed);
+        }
+        return changed;
+    }
+
     // As in Kafka, a fault of a user's first change is reported before a second change is.
-    private static void make(List<Supplier<Runnable>> changes) {
-        Runnable validated = changes.getFirst().get();
+    private static UserChange only(List<Supplier<UserChange>> changes) {
+        UserChange validated = changes.getFirst().get();
         if (changes.size() > 1) {
             throw Errors.DUPLICATE_RESOURCE.exception(
                     "a request can change only one credential of a user; send one request for each"
                             + " mechanism");
         }
-        validated.run();
+        return validated;
     }
 
-    private Runnable deletion(ScramCredentialDeletion asked, Caller caller) {
+    private UserChange deletion(ScramCredentialDeletion asked) {
         if (asked.name().isEmpty()) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception("a user needs a name");
         }
@@ -136,38 +154,26 @@ record UsersApi(StoredAccess stored) {
                     "the user has no credential for " + mechanism);
         }
         stored.requireInNoFile(asked.name());
-        return () ->
-                Revocations.requireFinal(
-                        stored.changeUser(
-                                asked.name(),
-                                user -> without(user, mechanism).build(),
-                                caller.subject()));
+        return new UserChange(user -> without(user, mechanism).build(), () -> true);
     }
 
-    private Runnable upsertion(ScramCredentialUpsertion asked, Caller caller) {
+    private static UserChange upsertion(ScramCredentialUpsertion asked) {
         try {
             StoredAccess.requireUserName(asked.name());
         } catch (IllegalArgumentException invalid) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception(invalid.getMessage());
         }
         Credential credential = credential(asked);
-        return () -> {
-            AtomicBoolean replaces = new AtomicBoolean();
-            AccessChanged changed =
-                    stored.changeUser(
-                            asked.name(),
-                            user -> {
-                                if (user.getCredentialsList().contains(credential)) {
-                                    return user;
-                                }
-                                replaces.set(has(user, credential.getMechanism()));
-                                return with(user, credential);
-                            },
-                            caller.subject());
-            if (replaces.get()) {
-                Revocations.requireFinal(changed);
-            }
-        };
+        AtomicBoolean replaces = new AtomicBoolean();
+        return new UserChange(
+                user -> {
+                    if (user.getCredentialsList().contains(credential)) {
+                        return user;
+                    }
+                    replaces.set(has(user, credential.getMechanism()));
+                    return with(user, credential);
+                },
+                replaces::get);
     }
 
     private static boolean has(UserEntry user, String mechanism) {

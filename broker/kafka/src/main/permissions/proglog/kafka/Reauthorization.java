@@ -32,6 +32,12 @@ final class Reauthorization {
                 .call(() -> ClusterAcl.whilePermitted(own::check, handler));
     }
 
+    /// Runs `handler` for one item of the request. A change that it adds to a batch keeps the
+    /// item's last requirement, whatever later items require.
+    static <T> T ofItem(Supplier<T> handler) {
+        return CURRENT.isBound() ? around(CURRENT.get().channel, handler) : handler.get();
+    }
+
     /// Runs `requirement`, which throws without the permission, now and before each change.
     static void require(Runnable requirement) {
         requirement.run();

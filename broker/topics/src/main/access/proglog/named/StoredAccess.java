@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -224,7 +226,7 @@ public final class StoredAccess {
 
     /// The nodes that have not confirmed that they use `registry`. Waits some seconds at most.
     List<String> lagging(Registry registry) {
-        return editor.get().awaitSpread(registry);
+        return editor.get().awaitSpread(registry.getRevision());
     }
 
     /// Sentences about the nodes whose `files`, as [CommonConfig] names them, differ.
@@ -241,6 +243,27 @@ public final class StoredAccess {
     /// Lets the idempotent `change` edit the user `name`: the stored one, or else that of the file,
     /// or else one without credentials. A user that is left without credentials is deleted.
     public AccessChanged changeUser(String name, UnaryOperator<UserEntry> change, Subject caller) {
+        return changeUsers(caller).apply(name, change).get();
+    }
+
+    /// Returns a [#changeUser] for the users of one request, and for one thread. Asking for the
+    /// first result makes one change of the catalogue for all users so far.
+    public BiFunction<String, UnaryOperator<UserEntry>, Supplier<AccessChanged>> changeUsers(
+            Subject caller) {
+        Batch batch = new Batch();
+        return (name, change) -> {
+            Supplier<AccessChanged> outcome = batch.add(name, ofUser(name, change));
+            return () -> {
+                AccessChanged changed = outcome.get();
+                if (changed.getHasChanged()) {
+                    audit.info("changed subject=\"{}\" user=\"{}\"", caller, name);
+                }
+                return changed;
+            };
+        };
+    }
+
+    private UnaryOperator<Registry> ofUser(String name, UnaryOperator<UserEntry> change) {
         requireUserName(name);
         Registry file = usersFile.get();
         UserEntry absent = UserEntry.newBuilder().setPasswordId(Passwords.newId()).build();
@@ -249,39 +272,45 @@ public final class StoredAccess {
                 file.getSecret().isEmpty()
                         ? HexFormat.of().formatHex(Passwords.random(SECRET_BYTES))
                         : file.getSecret();
-        AccessChanged changed =
-                edit(all -> {
-                    UserEntry user =
-                            change.apply(
-                                    all.getUsersOrDefault(
-                                            name, file.getUsersOrDefault(name, absent)));
-                    return user.getCredentialsCount() == 0
-                            ? all.toBuilder().removeUsers(name).build()
-                            : all.toBuilder()
-                                    .putUsers(name, user)
-                                    .setSecret(all.getSecret().isEmpty() ? secret : all.getSecret())
-                                    .build();
-                });
-        if (changed.getHasChanged()) {
-            audit.info("changed subject=\"{}\" user=\"{}\"", caller, name);
-        }
-        return changed;
+        return all -> {
+            UserEntry user =
+                    change.apply(all.getUsersOrDefault(name, file.getUsersOrDefault(name, absent)));
+            return user.getCredentialsCount() == 0
+                    ? all.toBuilder().removeUsers(name).build()
+                    : all.toBuilder()
+                            .putUsers(name, user)
+                            .setSecret(all.getSecret().isEmpty() ? secret : all.getSecret())
+                            .build();
+        };
     }
 
     private AccessChanged edit(UnaryOperator<Registry> wanted) {
-        AccessChanged.Builder result = AccessChanged.newBuilder();
-        Registry edited =
-                editor.get()
-                        .edit(
-                                before -> {
-                                    Registry after = wanted.apply(before);
-                                    requireRoom(before, after);
-                                    result.setHasChanged(
-                                            result.getHasChanged() || !after.equals(before));
-                                    return after;
-                                },
-                                Deadline.never());
-        List<String> lagging = lagging(edited);
+        return new Batch().add("the rules", wanted).get();
+    }
+
+    // The edits of one request, which also share the wait for the other nodes.
+    private final class Batch {
+        private final Edits<RegistryDraft> edits = editor.get().edits(false);
+        private final Map<Long, List<String>> lagging = new HashMap<>(); // by revision
+
+        Supplier<AccessChanged> add(String key, UnaryOperator<Registry> wanted) {
+            AccessChanged.Builder result = AccessChanged.newBuilder();
+            UnaryOperator<Registry> checked =
+                    before -> {
+                        Registry after = wanted.apply(before);
+                        requireRoom(before, after);
+                        result.setHasChanged(result.getHasChanged() || !after.equals(before));
+                        return after;
+                    };
+            Supplier<Long> revision = edits.add(key, draft -> draft.edit(checked));
+            return () ->
+                    withLagging(
+                            result,
+                            lagging.computeIfAbsent(revision.get(), editor.get()::awaitSpread));
+        }
+    }
+
+    private static AccessChanged withLagging(AccessChanged.Builder result, List<String> lagging) {
         if (!lagging.isEmpty() && result.getHasChanged()) {
             logger.warn(
                     "these nodes have not confirmed a change of users or rules, and may still use"

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import proglog.grpc.RejectedException;
 import proglog.named.v1.LogState;
 import proglog.security.Authorizer;
@@ -107,11 +109,16 @@ final class PartitionNames {
 
     /// The partitions of `topic` among `partitions`, in order.
     static List<LogState> partitions(String topic, Map<String, LogState> partitions) {
+        return partitions(topic, name -> Optional.ofNullable(partitions.get(name)));
+    }
+
+    /// The same among the partitions that `find` knows by name.
+    static List<LogState> partitions(String topic, Function<String, Optional<LogState>> find) {
         List<LogState> found = new ArrayList<>();
-        for (LogState partition = partitions.get(topic);
-                partition != null;
-                partition = partitions.get(of(topic, found.size()))) {
-            found.add(partition);
+        for (Optional<LogState> partition = find.apply(topic);
+                partition.isPresent();
+                partition = find.apply(of(topic, found.size()))) {
+            found.add(partition.get());
         }
         return found;
     }

@@ -13,16 +13,15 @@ record GroupEntries(RegistryEditor registry) {
 
     static final int MAX_GROUPS = 5000;
 
-    /// Lets `change`, which must be idempotent, edit the chosen settings of `group` atomically.
-    void configure(String group, Consumer<Map<String, String>> change, boolean onlyChecks) {
-        Registry checked = changed(registry.current(Deadline.never()), group, change);
-        if (onlyChecks) {
-            return;
-        }
-        if (checked.containsGroups(group)) {
+    /// Returns `all` after `change` has edited the chosen settings of `group`. Unless it
+    /// `onlyChecks`, it first makes the cluster use the format for that.
+    Registry configured(
+            Registry all, String group, Consumer<Map<String, String>> change, boolean onlyChecks) {
+        Registry after = changed(all, group, change);
+        if (!onlyChecks && after.containsGroups(group)) {
             registry.use(ClusterFormat.GROUP_SETTINGS, "the settings of a group", Deadline.never());
         }
-        var _ = registry.edit(all -> changed(all, group, change), Deadline.never());
+        return after;
     }
 
     static Registry changed(Registry all, String group, Consumer<Map<String, String>> change) {

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import io.grpc.Context;
 import java.util.function.Supplier;
 
 /// The permission by which the current thread changes the catalogue for a client.
@@ -16,6 +17,11 @@ final class Mandate {
     /// Runs `work`; `check` throws if the client has lost its permission.
     static <T> T under(Runnable check, Supplier<T> work) {
         return ScopedValue.where(CHECK, check).call(work::get);
+    }
+
+    /// The check of the current thread, which any thread may run later.
+    static Runnable current() {
+        return Context.current().wrap(CHECK.orElse(() -> {}));
     }
 
     static boolean isPresent() {

@@ -3,6 +3,7 @@ package proglog.named;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import proglog.Deadline;
 import proglog.named.v1.Change;
@@ -80,6 +81,28 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
                 .getRegistry();
     }
 
+    /// Like [#edit], for the items of one request.
+    Edits<RegistryDraft> edits(boolean onlyChecks) {
+        return new Edits<>(all -> {
+            if (onlyChecks) {
+                RegistryDraft draft = new RegistryDraft(current(Deadline.never()));
+                all.forEach(edit -> edit.check(draft));
+            } else {
+                Edits.commit(all, this::converge, Deadline.never());
+            }
+        });
+    }
+
+    private void converge(Consumer<RegistryDraft> edits) {
+        UnaryOperator<Registry> wanted =
+                all -> {
+                    RegistryDraft draft = new RegistryDraft(all);
+                    edits.accept(draft);
+                    return draft.all();
+                };
+        var _ = edit(wanted, Deadline.never());
+    }
+
     private Optional<Change> change(Registry before, Registry after) {
         RegistryChange change = RegistryChanges.between(before, after);
         if (RegistryChanges.isEmpty(change)) {
@@ -107,9 +130,9 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
                 });
     }
 
-    /// Waits some seconds at most until each node knows `registry`. Returns the names of those that
+    /// Waits some seconds at most until each node knows `revision`. Returns the names of those that
     /// have not said so.
-    List<String> awaitSpread(Registry registry) {
-        return new RegistrySpread(editor.catalogue(), reports).await(registry.getRevision());
+    List<String> awaitSpread(long revision) {
+        return new RegistrySpread(editor.catalogue(), reports).await(revision);
     }
 }

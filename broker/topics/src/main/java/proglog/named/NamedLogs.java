@@ -163,11 +163,12 @@ public final class NamedLogs implements AutoCloseable {
         nodes.serve(pinned);
         new BackgroundWork(started, all, parts).start(defaultLog, pinned);
         ClusterAcl acl = ClusterAcl.of(rules);
+        var changes = new TopicChanges(started, Optional.of(new Combiner<>()));
         return new LogsService(
                 started,
                 call ->
                         new Administration(
-                                started,
+                                changes,
                                 acl,
                                 seesId(acl),
                                 acl.file()::managesAllGroups,

@@ -242,18 +242,17 @@ public final class Topics {
     public List<LogState> create(
             String topic, int from, int to, Map<String, String> settings, Deadline deadline) {
         List<LogState> created =
-                changes.create(new TopicCreation(topic, from, to, settings), Deadline.never());
+                admin().batch(false)
+                        .create(topic, from, to, settings, List.of())
+                        .get()
+                        .subList(from, to);
         var _ = changes.awaitLeaders(created, deadline);
         return created;
     }
 
     /// Creates a topic for which [#create] still succeeds while it is empty.
     public void createOnFirstUse(String topic, int partitions) {
-        long id = TopicCreation.newRequestId();
-        var _ =
-                changes.create(
-                        new TopicCreation(topic, 0, partitions, id, Map.of(), true),
-                        Deadline.never());
+        var _ = admin().batch(false).createOnFirstUse(topic, partitions).get();
     }
 
     /// Fails if [#create] would, and changes nothing.
@@ -263,9 +262,7 @@ public final class Topics {
 
     /// Validates a creation with `settings`. Returns what the first partition would be.
     public LogState check(String topic, int from, int to, Map<String, String> settings) {
-        TopicCreation asked = new TopicCreation(topic, from, to, settings);
-        return changes.created(node.editor().current(Deadline.never()), asked, Deadline.never())
-                .getLogsOrThrow(topic);
+        return admin().batch(true).create(topic, from, to, settings, List.of()).get().getFirst();
     }
 
     /// All settings of the topic whose first partition is `first`, by name.
@@ -286,16 +283,12 @@ public final class Topics {
     /// Lets `change`, which must be idempotent, edit the chosen settings of that topic atomically.
     public void configure(
             LogState first, Consumer<Map<String, String>> change, boolean onlyChecks) {
-        if (onlyChecks) {
-            var _ = changes.configured(catalogue(), first, change);
-        } else {
-            var _ = changes.configure(first, change, Deadline.never());
-        }
+        var _ = admin().batch(onlyChecks).configure(first, change).get();
     }
 
     /// Deletes the topic whose first partition is `first`.
     public void delete(LogState first) {
-        changes.delete(first, Deadline.never());
+        var _ = admin().batch(false).delete(first).get();
     }
 
     /// The node that leads `partition`, unless it is down.
@@ -328,7 +321,7 @@ public final class Topics {
     /// The group coordinator. The first call in a cluster creates the groups' partition.
     public Optional<Leader> coordinator(Deadline deadline) {
         if (node.catalogue().find(PartitionNames.GROUPS).isEmpty()) {
-            var _ = changes.create(GroupsGuard.CREATION, deadline);
+            var _ = changes.batch(deadline).create(GroupsGuard.CREATION).get();
         }
         return node.catalogue()
                 .find(PartitionNames.GROUPS)
@@ -357,7 +350,7 @@ public final class Topics {
     /// atomically. The registry of the [#catalogue] has them.
     public void configureGroup(
             String group, Consumer<Map<String, String>> change, boolean onlyChecks) {
-        new GroupEntries(node.registry()).configure(group, change, onlyChecks);
+        var _ = admin().batch(onlyChecks).configureGroup(group, change).get();
     }
 
     /// The consumer groups, if this node is the group coordinator.

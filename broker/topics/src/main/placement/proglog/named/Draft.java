@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,12 @@ import proglog.named.v1.LogState;
 /// A catalogue with the choices that a [Placement] has made so far, and what each node holds in it.
 /// The first question about a node counts all partitions. After that, neither a question nor a
 /// choice depends on their number. Not thread-safe.
-final class Draft {
+final class Draft implements Edit.Target {
 
     private final CatalogueState base;
     private final DiskRoom disks;
-    private final Map<String, LogState> changed = new LinkedHashMap<>();
+    private final Map<String, Optional<LogState>> changed = new LinkedHashMap<>();
+    private Map<String, Optional<LogState>> beforeEdit = new HashMap<>();
     private @Nullable Map<String, Tally> tallies; // by node
 
     private static final class Tally {
@@ -33,17 +35,56 @@ final class Draft {
 
     /// The catalogue with the choices, which is a copy of all partitions if there are any.
     CatalogueState all() {
-        return changed.isEmpty() ? base : base.toBuilder().putAllLogs(changed).build();
+        if (changed.isEmpty()) {
+            return base;
+        }
+        CatalogueState.Builder all = base.toBuilder();
+        changed.forEach((name, partition) ->
+                partition.ifPresentOrElse(
+                        now -> all.putLogs(name, now), () -> all.removeLogs(name)));
+        return all.build();
+    }
+
+    List<LogState> partitions(String topic) {
+        return PartitionNames.partitions(topic, this::find);
     }
 
     void put(LogState partition) {
-        Optional<LogState> before = find(partition.getName());
-        if (before.filter(partition::equals).isEmpty()) {
+        set(partition.getName(), Optional.of(partition));
+    }
+
+    void remove(LogState partition) {
+        set(partition.getName(), Optional.empty());
+    }
+
+    private void set(String name, Optional<LogState> partition) {
+        Optional<LogState> before = find(name);
+        if (!before.equals(partition)) {
             Map<String, Tally> counted = tallies();
             before.ifPresent(was -> count(was, -1, counted));
-            count(partition, 1, counted);
-            changed.put(partition.getName(), partition);
+            partition.ifPresent(now -> count(now, 1, counted));
+            beforeEdit.putIfAbsent(name, before);
+            changed.put(name, partition);
+            if (partition.isEmpty() && !base.containsLogs(name)) { // a creation is taken back
+                changed.remove(name);
+            }
         }
+    }
+
+    @Override
+    public long editedBytes() {
+        return beforeEdit.entrySet().stream()
+                .flatMap(was -> find(was.getKey()).or(was::getValue).stream())
+                .mapToLong(LogState::getSerializedSize)
+                .sum();
+    }
+
+    @Override
+    public void endEdit(boolean keeps) {
+        if (!keeps) {
+            new HashMap<>(beforeEdit).forEach(this::set);
+        }
+        beforeEdit = new HashMap<>();
     }
 
     int replicasOn(String node) {
@@ -68,8 +109,8 @@ final class Draft {
         return disks.fits(node, partition, tally(node).arrivingBytes);
     }
 
-    private Optional<LogState> find(String name) {
-        return Optional.ofNullable(changed.getOrDefault(name, base.getLogsMap().get(name)));
+    Optional<LogState> find(String name) {
+        return changed.getOrDefault(name, Optional.ofNullable(base.getLogsMap().get(name)));
     }
 
     private Tally tally(String node) {

@@ -54,15 +54,15 @@ final class Administration extends LogsGrpc.LogsImplBase {
     private final Calls call;
 
     Administration(
-            Routes routes,
+            TopicChanges changes,
             Authorizer rules,
             Predicate<String> seesId,
             Predicate<Subject> ownsGroups,
             DefaultLogService defaultLog,
             Calls call) {
-        this.routes = routes;
+        this.routes = changes.routes();
         this.node = routes.node();
-        this.changes = new TopicChanges(routes);
+        this.changes = changes;
         this.permissions = CallerPermissions.inCall(rules);
         this.seesId = seesId;
         this.ownsGroups = ownsGroups;
@@ -122,19 +122,18 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     "'%s' is a partition, and inherits the settings of its topic: leave the settings out"
                             .formatted(call.name()));
         }
+        TopicCreation asked =
+                new TopicCreation(
+                        PartitionNames.topic(call.name()),
+                        index,
+                        (int) end,
+                        request.getRequestId() == 0
+                                ? TopicCreation.newRequestId()
+                                : request.getRequestId(),
+                        TopicSettings.merge(request.getRetention(), request.getSettingsMap()),
+                        false);
         List<LogState> partition =
-                changes.create(
-                        new TopicCreation(
-                                PartitionNames.topic(call.name()),
-                                index,
-                                (int) end,
-                                request.getRequestId() == 0
-                                        ? TopicCreation.newRequestId()
-                                        : request.getRequestId(),
-                                TopicSettings.merge(
-                                        request.getRetention(), request.getSettingsMap()),
-                                false),
-                        deadline);
+                changes.batch(deadline).create(asked).get().subList(index, asked.to());
         if (!changes.awaitLeaders(partition, deadline)) {
             throw new OutcomeUnknownException(
                     "the topic '%s' is created, but has no leader yet".formatted(call.name()));
@@ -166,7 +165,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     request.getDeletedSettingsList().forEach(chosen::remove);
                     chosen.putAll(wanted);
                 };
-        return changes.configure(called(), change, LogService.deadline()).getFirst();
+        return changes.batch(LogService.deadline()).configure(called(), change).get();
     }
 
     @Override
@@ -242,7 +241,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                 LogsGrpc.getDeleteLogMethod(),
                 responses,
                 () -> {
-                    changes.delete(called(), LogService.deadline());
+                    var _ = changes.batch(LogService.deadline()).delete(called()).get();
                     return DeleteLogResponse.getDefaultInstance();
                 });
     }

@@ -13,7 +13,6 @@ import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusStats;
-import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
@@ -122,6 +121,19 @@ public final class ClusterAdmin {
                 });
     }
 
+    /// Begins a batch of changes.
+    ///
+    /// @param onlyChecks whether it changes nothing, and validates each item by itself
+    /// @param leaders until when it waits for the leaders of new partitions, if at all
+    public TopicBatch batch(boolean onlyChecks, Deadline deadline, Optional<Deadline> leaders) {
+        return new TopicBatch(new TopicChanges(routes), onlyChecks, deadline, leaders);
+    }
+
+    /// Begins a batch that waits for no leaders.
+    public TopicBatch batch(boolean onlyChecks) {
+        return batch(onlyChecks, Deadline.never(), Optional.empty());
+    }
+
     /// Adds partitions to a topic that has `from`, as [Topics#create] does, and returns the topic's
     /// first partition.
     ///
@@ -133,49 +145,20 @@ public final class ClusterAdmin {
             Map<String, String> settings,
             boolean onlyChecks,
             Deadline leaders) {
-        var changes = new TopicChanges(routes);
-        var asked =
-                new TopicCreation(
-                        topic,
-                        from,
-                        from + replicas.size(),
-                        TopicCreation.newRequestId(),
-                        settings,
-                        false,
-                        replicas.stream().map(ExplicitAssignment::new).toList());
-        if (onlyChecks) {
-            return changes.created(node.editor().current(Deadline.never()), asked, Deadline.never())
-                    .getLogsOrThrow(topic);
-        }
-        List<LogState> created = changes.create(asked, Deadline.never());
-        var _ = changes.awaitLeaders(created, leaders);
-        return node.catalogue().find(topic).orElse(created.getFirst());
+        return batch(onlyChecks, Deadline.never(), Optional.of(leaders))
+                .create(topic, from, from + replicas.size(), settings, replicas)
+                .get()
+                .getFirst();
     }
 
     /// Begins to move the replicas of `partition` to `nodes`, of which the first is to lead.
     public void reassign(LogState partition, List<String> nodes, Deadline deadline) {
-        var chosen = new ExplicitAssignment(nodes);
-        var _ =
-                node.editor()
-                        .edit(
-                                partition.getName(),
-                                all ->
-                                        Optional.of(
-                                                chosen.reassigned(
-                                                        current(partition, all),
-                                                        node.placement(all))),
-                                deadline);
+        var _ = batch(false, deadline, Optional.empty()).reassign(partition, nodes).get();
     }
 
     /// Begins to return the replicas of `partition` to where they were before its present move.
     public void cancelReassignment(LogState partition, Deadline deadline) {
         reassign(partition, ExplicitAssignment.before(partition).nodes(), deadline);
-    }
-
-    private static LogState current(LogState partition, CatalogueState all) {
-        return Optional.ofNullable(all.getLogsMap().get(partition.getName()))
-                .filter(now -> now.getId() == partition.getId())
-                .orElseThrow(() -> Calls.unknown(partition.getName()));
     }
 
     void handToPreferred(LogState partition) {

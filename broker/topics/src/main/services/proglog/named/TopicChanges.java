@@ -3,8 +3,11 @@ package proglog.named;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -13,43 +16,81 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
-import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.storage.SegmentedLogConfig;
 
-/// Creates, configures and deletes all partitions of a topic in one step. Thread-safe.
-record TopicChanges(Routes routes) {
+/// Commits the edits of a [TopicBatch], and waits for their effects. Thread-safe.
+///
+/// @param calls merges the edits of concurrent calls, for a protocol that has a call for each topic
+record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls) {
 
     private static final Logger logger = LoggerFactory.getLogger(TopicChanges.class);
     private static final Duration PROPAGATION = Duration.ofSeconds(1);
-    private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final int SMALL_TOPIC = 32;
     private static final Duration REPORT_PERIOD = Duration.ofMillis(20);
     private static final Duration POLL_PERIOD = Duration.ofMillis(4);
+
+    TopicChanges(Routes routes) {
+        this(routes, Optional.empty());
+    }
+
+    /// A batch that waits for no leaders.
+    TopicBatch batch(Deadline deadline) {
+        return new TopicBatch(this, false, deadline, Optional.empty());
+    }
+
+    void commit(List<Edit<TopicDraft, ?>> edits, Deadline deadline) {
+        if (calls.isEmpty()) {
+            converge(edits, deadline);
+            return;
+        }
+        // The commit has a thread of its own, so that a cancelled call does not fail the others.
+        // Its empty mandate makes the leader check the age of the edits' own.
+        Supplier<Boolean> shared =
+                () -> {
+                    calls.get().commit(edits, all -> converge(all, Deadline.never()));
+                    return true;
+                };
+        var task = new FutureTask<>(() -> Mandate.under(() -> {}, shared));
+        Thread.ofVirtual().name("log-topics").start(task);
+        var _ = deadline.await(task);
+    }
+
+    private void converge(List<Edit<TopicDraft, ?>> edits, Deadline deadline) {
+        // The name is for a message, which the clients of all edits may get.
+        String name = edits.size() == 1 ? edits.getFirst().key() : "topics";
+        Edits.commit(edits, fill -> converge(name, fill, deadline), deadline);
+    }
+
+    private void converge(String name, Consumer<TopicDraft> fill, Deadline deadline) {
+        UnaryOperator<CatalogueState> wanted =
+                all -> {
+                    TopicDraft draft = new TopicDraft(this, all, deadline);
+                    fill.accept(draft);
+                    return draft.all();
+                };
+        var _ = routes.node().editor().editTopic(name, wanted, deadline);
+    }
 
     boolean arePossible() {
         return routes.node().editor().cluster().commands().isPresent();
     }
 
-    /// Makes the creation, and returns the partitions that it asks for.
-    List<LogState> create(TopicCreation asked, Deadline deadline) {
+    /// Fails unless the cluster can create topics, and waits for what placement needs.
+    ///
+    /// @param refresh makes this node's catalogue current
+    void prepareCreation(Runnable refresh, Deadline deadline) {
         if (!arePossible()) {
             throw Rejection.failedPrecondition("only a cluster with the engine jraft has topics");
         }
-        boolean existed = routes.node().editor().current(deadline).containsLogs(asked.topic());
+        refresh.run();
         requireAllUpgraded();
         NodeStatuses reports = routes.node().reports();
         if (reports.nodes().size() > Assignments.REPLICATION_FACTOR) { // placement has a choice
             var _ = deadline.atMost(PROPAGATION).poll(POLL_PERIOD, reports::knowsAll);
         }
-        List<LogState> all =
-                edit(asked.topic(), before -> created(before, asked, deadline), deadline);
-        if (existed) {
-            awaitKnown(deadline);
-        }
-        return all.subList(asked.from(), asked.to());
     }
 
     /// Whether all `partitions` have a leader that accepts appends before `deadline`. A follower
@@ -61,11 +102,14 @@ record TopicChanges(Routes routes) {
                     .filter(partition -> reports.leader(partition).isEmpty())
                     .forEach(partition -> routes.hurry(partition, Urgency.IN_USE));
         }
-        return deadline.poll(
-                POLL_PERIOD,
-                () ->
-                        partitions.stream()
-                                .allMatch(partition -> reports.leader(partition).isPresent()));
+        return awaitEach(partitions, partition -> reports.leader(partition).isPresent(), deadline);
+    }
+
+    // A poll does not look at a partition again, so its cost does not grow with their number.
+    private static boolean awaitEach(
+            List<LogState> partitions, Predicate<LogState> condition, Deadline deadline) {
+        return partitions.stream()
+                .allMatch(partition -> deadline.poll(POLL_PERIOD, () -> condition.test(partition)));
     }
 
     /// A node of an earlier version would misread a command, or stop at it.
@@ -95,35 +139,7 @@ record TopicChanges(Routes routes) {
                 });
     }
 
-    /// The catalogue after [#create].
-    CatalogueState created(CatalogueState all, TopicCreation asked, Deadline deadline) {
-        TopicSettings settings =
-                new TopicSettings(usual())
-                        .changed(chosen -> chosen.putAll(asked.settings()), usual());
-        List<LogState> there = PartitionNames.partitions(asked.topic(), all.getLogsMap());
-        boolean adopts = asked.mayAdopt(there) && areEmpty(there, deadline);
-        if (adopts || there.isEmpty()) {
-            requireFormat(settings.format(), all, there);
-        }
-        return asked.applyTo(all, settings, adopts, routes.node()::placement);
-    }
-
-    // Only a leader knows of every acknowledged record.
-    private boolean areEmpty(List<LogState> partitions, Deadline deadline) {
-        var _ = awaitLeaders(partitions, deadline.atMost(ELECTION));
-        List<LogInfo> now = Descriptions.ask(routes.node().reports()).of(partitions);
-        if (now.stream().anyMatch(partition -> partition.getNext() > 0)) {
-            return false;
-        }
-        if (now.stream().anyMatch(partition -> partition.getLeader().isEmpty())) {
-            throw new LogUnavailableException(
-                    "'%s' was created on first use, and has no leader that could tell whether it is empty"
-                            .formatted(partitions.getFirst().getName()));
-        }
-        return true;
-    }
-
-    private void requireFormat(int format, CatalogueState all, List<LogState> partitions) {
+    void requireFormat(int format, CatalogueState all, List<LogState> partitions) {
         NodeStatuses reports = routes.node().reports();
         if (format == 0) {
             return;
@@ -139,8 +155,8 @@ record TopicChanges(Routes routes) {
                 .forEach(node -> ClusterFormat.require(format, node, reports.format(node), all));
     }
 
-    // So that an append after a change usually meets the new settings, whichever node gets it.
-    private void awaitKnown(Deadline deadline) {
+    /// Waits a moment, so that an append usually meets the new settings, whichever node gets it.
+    void awaitKnown(Deadline deadline) {
         long own = routes.node().catalogue().state().getPlacement();
         var _ =
                 deadline.atMost(PROPAGATION)
@@ -165,53 +181,9 @@ record TopicChanges(Routes routes) {
                 .build();
     }
 
-    /// Lets `change` edit the chosen settings of the topic that begins with `first`, and returns
-    /// the topic's partitions. `change` runs several times, and must be idempotent.
-    List<LogState> configure(
-            LogState first, Consumer<Map<String, String>> change, Deadline deadline) {
-        List<LogState> changed =
-                edit(first.getName(), all -> configured(all, first, change), deadline);
-        awaitKnown(deadline);
-        return changed;
-    }
-
-    /// The catalogue after [#configure].
-    CatalogueState configured(
-            CatalogueState all, LogState first, Consumer<Map<String, String>> change) {
-        List<LogState> partitions = partitions(first, all);
-        if (partitions.isEmpty()) {
-            throw Calls.unknown(first.getName());
-        }
-        TopicSettings before = new TopicSettings(partitions.getFirst());
-        TopicSettings settings = before.changed(change, usual());
-        if (settings.format() > before.format()) {
-            requireFormat(settings.format(), all, partitions);
-        }
-        CatalogueState.Builder after = all.toBuilder();
-        partitions.forEach(partition ->
-                after.putLogs(
-                        partition.getName(),
-                        settings.copyTo(partition.toBuilder()).clearIsImplicit().build()));
-        return after.build();
-    }
-
-    /// Deletes the topic that begins with `first`, and no later topic of its name. Then it waits a
-    /// moment until the nodes that are up know that, and so accept no more calls for it.
-    void delete(LogState first, Deadline deadline) {
-        List<LogState> deleted = partitions(first, routes.node().catalogue().state());
-        var _ =
-                edit(
-                        first.getName(),
-                        all -> {
-                            CatalogueState.Builder after = all.toBuilder();
-                            partitions(first, all)
-                                    .forEach(partition -> after.removeLogs(partition.getName()));
-                            return after.build();
-                        },
-                        deadline);
-        var _ =
-                deadline.atMost(PROPAGATION)
-                        .poll(POLL_PERIOD, () -> deleted.stream().noneMatch(this::isServed));
+    /// Waits a moment until the nodes that are up accept no more calls for `deleted` partitions.
+    void awaitClosed(List<LogState> deleted, Deadline deadline) {
+        var _ = awaitEach(deleted, partition -> !isServed(partition), deadline.atMost(PROPAGATION));
         deleted.forEach(this::warnOfSurvivors);
     }
 
@@ -236,22 +208,5 @@ record TopicChanges(Routes routes) {
                     partition.getName(),
                     absent);
         }
-    }
-
-    private static List<LogState> partitions(LogState first, CatalogueState all) {
-        String topic = PartitionNames.topic(first.getName());
-        if (!topic.equals(first.getName())) {
-            throw new IllegalArgumentException(
-                    "'%s' is a partition: it is configured and deleted with '%s'"
-                            .formatted(first.getName(), topic));
-        }
-        List<LogState> now = PartitionNames.partitions(topic, all.getLogsMap());
-        return !now.isEmpty() && now.getFirst().getId() == first.getId() ? now : List.of();
-    }
-
-    private List<LogState> edit(
-            String topic, UnaryOperator<CatalogueState> wanted, Deadline deadline) {
-        return PartitionNames.partitions(
-                topic, routes.node().editor().editTopic(topic, wanted, deadline).getLogsMap());
     }
 }

@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 
@@ -40,11 +39,6 @@ record TopicCreation(
         this(topic, from, to, requestId, settings, isImplicit, List.of());
     }
 
-    /// An explicit creation that is not a retry.
-    TopicCreation(String topic, int from, int to, Map<String, String> settings) {
-        this(topic, from, to, newRequestId(), settings, false);
-    }
-
     static long newRequestId() {
         return RANDOM.nextLong(1, Long.MAX_VALUE);
     }
@@ -58,18 +52,19 @@ record TopicCreation(
                 && partitions.stream().allMatch(LogState::getIsImplicit);
     }
 
-    /// The catalogue after the creation.
+    /// The upper half of the ids of new partitions in `all`. The first creation chooses it.
+    static long origin(CatalogueState all) {
+        return all.getPlacement() == 0 ? RANDOM.nextInt(1, Integer.MAX_VALUE) : all.getOrigin();
+    }
+
+    /// Makes the creation in the draft of `after`, and returns all partitions of the topic.
     ///
     /// @param checked its [#settings]
     /// @param adopts whether it [#mayAdopt] the topic, and the topic is empty
-    CatalogueState applyTo(
-            CatalogueState all,
-            TopicSettings checked,
-            boolean adopts,
-            Function<CatalogueState, Placement> placement) {
-        List<LogState> there = PartitionNames.partitions(topic, all.getLogsMap());
+    List<LogState> applyTo(Placement after, TopicSettings checked, boolean adopts, long origin) {
+        List<LogState> there = after.draft().partitions(topic);
         if (there.size() >= to && there.get(from).getRequestId() == requestId) {
-            return all;
+            return there;
         }
 
         if (!adopts) {
@@ -79,7 +74,6 @@ record TopicCreation(
             PartitionNames.requireUnreserved(topic);
         }
         TopicSettings model = from == 0 ? checked : new TopicSettings(there.getFirst());
-        Placement after = placement.apply(all);
         for (LogState partition : there) {
             LogState.Builder kept = model.copyTo(partition.toBuilder()).clearIsImplicit();
             if (adopts) {
@@ -89,14 +83,12 @@ record TopicCreation(
                 kept.setGrownMillis(System.currentTimeMillis());
             }
             Optional<ExplicitAssignment> chosen = assignment(partition);
-            after =
-                    after.with(
+            after.draft()
+                    .put(
                             chosen.isPresent()
                                     ? chosen.get().reassigned(kept.build(), after)
                                     : kept.build());
         }
-        long origin =
-                all.getPlacement() == 0 ? RANDOM.nextInt(1, Integer.MAX_VALUE) : all.getOrigin();
         for (int added = 0, asked = to - there.size(); added < asked; added++) {
             LogState partition = model.copyTo(newPartition(there.size() + added, origin)).build();
             Optional<ExplicitAssignment> chosen = assignment(partition);
@@ -104,9 +96,9 @@ record TopicCreation(
                     chosen.isPresent()
                             ? chosen.get().founded(partition, after)
                             : new Founding(after).of(partition, added, asked);
-            after = after.with(founded);
+            after.draft().put(founded);
         }
-        return after.all();
+        return after.draft().partitions(topic);
     }
 
     private Optional<ExplicitAssignment> assignment(LogState partition) {

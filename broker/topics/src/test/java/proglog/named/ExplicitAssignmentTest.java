@@ -130,13 +130,11 @@ final class ExplicitAssignmentTest {
                 CatalogueState.newBuilder()
                         .putLogs("t", original.toBuilder().setIsImplicit(true).build());
 
-        CatalogueState after =
+        List<LogState> after =
                 new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of(on("dab"), on("fed")))
-                        .applyTo(all.build(), DEFAULTS, true, ExplicitAssignmentTest::placement);
+                        .applyTo(placement(all.build()), DEFAULTS, true, 1);
 
-        assertThat(PartitionNames.partitions("t", after.getLogsMap()))
-                .map(ExplicitAssignmentTest::nodes)
-                .containsExactly("dabC", "fed");
+        assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("dabC", "fed");
     }
 
     @Test
@@ -146,12 +144,10 @@ final class ExplicitAssignmentTest {
                 CatalogueState.newBuilder()
                         .putLogs(name, original.toBuilder().setName(name).build());
 
-        CatalogueState after =
+        List<LogState> after =
                 new TopicCreation(name, 1, 2, 7, Map.of(), false, List.of(on("fed")))
-                        .applyTo(all.build(), DEFAULTS, false, ExplicitAssignmentTest::placement);
+                        .applyTo(placement(all.build()), DEFAULTS, false, 1);
 
-        assertThat(PartitionNames.partitions(name, after.getLogsMap()))
-                .map(ExplicitAssignmentTest::nodes)
-                .containsExactly("cab", "fed");
+        assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("cab", "fed");
     }
 }

@@ -29,12 +29,15 @@ final class ManyPartitionsTest {
     }
 
     private static CatalogueState created(CatalogueState all, String topic, int partitions) {
-        return new TopicCreation(topic, 0, partitions, Map.of())
-                .applyTo(
-                        all,
-                        new TopicSettings(LogState.getDefaultInstance()),
-                        false,
-                        ManyPartitionsTest::placement);
+        Placement placement = placement(all);
+        var _ =
+                new TopicCreation(topic, 0, partitions, 7, Map.of(), false)
+                        .applyTo(
+                                placement,
+                                new TopicSettings(LogState.getDefaultInstance()),
+                                false,
+                                1);
+        return placement.all();
     }
 
     @Test

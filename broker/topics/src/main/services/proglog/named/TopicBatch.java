@@ -1,0 +1,175 @@
+package proglog.named;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import proglog.Deadline;
+import proglog.named.v1.LogState;
+
+/// The changes of one request, which become one change of the catalogue. Not thread-safe.
+///
+/// Each method adds an item, and returns its outcome. Nothing changes until the caller asks for an
+/// outcome. That commits all items so far, and waits once for their effects. An outcome fails as a
+/// method of [Topics] does, and independently of the others. Each item keeps the permission check
+/// that the thread had when it added the item.
+public final class TopicBatch {
+
+    private final TopicChanges changes;
+    private final ReplicaContext node;
+    private final boolean onlyChecks;
+    private final Deadline deadline;
+    private final Optional<Deadline> leaders;
+    private final Edits<TopicDraft> topics = new Edits<>(this::commit);
+    private final Edits<RegistryDraft> groups;
+    private final FutureTask<?> refresh;
+    private final FutureTask<?> preparation;
+
+    // After a commit, the effects of the successful items fill in the fields below them.
+    private final List<Runnable> effects = new ArrayList<>();
+    private final List<LogState> created = new ArrayList<>();
+    private final List<LogState> deleted = new ArrayList<>();
+    private boolean hasConfigured;
+
+    TopicBatch(
+            TopicChanges changes,
+            boolean onlyChecks,
+            Deadline deadline,
+            Optional<Deadline> leaders) {
+        this.changes = changes;
+        this.node = changes.routes().node();
+        this.onlyChecks = onlyChecks;
+        this.deadline = deadline;
+        this.leaders = leaders;
+        this.groups = node.registry().edits(onlyChecks);
+        this.refresh = new FutureTask<>(() -> node.editor().current(deadline));
+        this.preparation =
+                new FutureTask<>(() -> changes.prepareCreation(this::refresh, deadline), true);
+    }
+
+    /// Like [Topics#refresh], but further calls only repeat the outcome of the first.
+    public void refresh() {
+        once(refresh);
+    }
+
+    private static void once(FutureTask<?> task) {
+        task.run();
+        var _ = Deadline.never().await(task);
+    }
+
+    /// Adds the partitions `from` up to `to` to a topic that has `from`. The outcome is all
+    /// partitions of the topic.
+    ///
+    /// @param replicas the names of the nodes of each new partition, the preferred leader first;
+    ///   empty if the cluster chooses them
+    public Supplier<List<LogState>> create(
+            String topic,
+            int from,
+            int to,
+            Map<String, String> settings,
+            List<List<String>> replicas) {
+        var chosen = replicas.stream().map(ExplicitAssignment::new).toList();
+        long id = TopicCreation.newRequestId();
+        return create(new TopicCreation(topic, from, to, id, settings, false, chosen));
+    }
+
+    Supplier<List<LogState>> create(TopicCreation asked) {
+        try {
+            once(onlyChecks ? refresh : preparation);
+        } catch (RuntimeException failure) {
+            return () -> {
+                throw failure;
+            };
+        }
+        boolean existed = node.catalogue().find(asked.topic()).isPresent();
+        return add(
+                asked.topic(),
+                draft -> draft.create(asked),
+                all -> {
+                    hasConfigured |= existed;
+                    created.addAll(all.subList(asked.from(), asked.to()));
+                });
+    }
+
+    /// Creates a topic for which [#create] still succeeds while it is empty.
+    public Supplier<List<LogState>> createOnFirstUse(String topic, int partitions) {
+        long id = TopicCreation.newRequestId();
+        return create(new TopicCreation(topic, 0, partitions, id, Map.of(), true));
+    }
+
+    /// Lets `change`, which must be idempotent, edit the chosen settings of the topic that begins
+    /// with `first`. The outcome is that partition afterwards.
+    public Supplier<LogState> configure(LogState first, Consumer<Map<String, String>> change) {
+        return add(
+                first.getName(),
+                draft -> draft.configure(first, change),
+                _ -> hasConfigured = true);
+    }
+
+    /// The same for a consumer group. The groups of a request share a change of their own.
+    public Supplier<?> configureGroup(String group, Consumer<Map<String, String>> change) {
+        GroupEntries entries = new GroupEntries(node.registry());
+        return groups.add(
+                group,
+                draft -> draft.edit(all -> entries.configured(all, group, change, onlyChecks)));
+    }
+
+    /// Deletes the topic that begins with `first`, and no later topic of its name.
+    public Supplier<?> delete(LogState first) {
+        List<LogState> known =
+                node.catalogue().current(first).isPresent()
+                        ? PartitionNames.partitions(first.getName(), node.catalogue()::find)
+                        : List.of();
+        return add(first.getName(), draft -> draft.delete(first), _ -> deleted.addAll(known));
+    }
+
+    /// Begins to move the replicas of `partition` to `nodes`, of which the first is to lead.
+    public Supplier<?> reassign(LogState partition, List<String> nodes) {
+        var chosen = new ExplicitAssignment(nodes);
+        return topics.add(partition.getName(), draft -> draft.reassign(partition, chosen));
+    }
+
+    /// Begins to return the replicas of `partition` to where they were before its present move.
+    /// Fails at once if it has no such move.
+    public Supplier<?> cancelReassignment(LogState partition) {
+        return reassign(partition, ExplicitAssignment.before(partition).nodes());
+    }
+
+    private <T> Supplier<T> add(String key, Function<TopicDraft, T> change, Consumer<T> effect) {
+        Edit<TopicDraft, T> edit = new Edit<>(key, change);
+        effects.add(() -> {
+            if (edit.outcome().state() == Future.State.SUCCESS) {
+                effect.accept(edit.outcome().resultNow());
+            }
+        });
+        return topics.add(edit);
+    }
+
+    private void commit(List<Edit<TopicDraft, ?>> edits) {
+        if (onlyChecks) {
+            TopicDraft draft = new TopicDraft(changes, node.catalogue().state(), deadline);
+            edits.forEach(edit -> edit.check(draft));
+            return;
+        }
+        try {
+            changes.commit(edits, deadline);
+        } finally {
+            awaitEffects();
+        }
+    }
+
+    private void awaitEffects() {
+        effects.forEach(Runnable::run);
+        if (hasConfigured) {
+            changes.awaitKnown(deadline);
+        }
+        changes.awaitClosed(deleted, deadline);
+        leaders.ifPresent(until -> changes.awaitLeaders(created, until));
+        List.of(effects, created, deleted).forEach(List::clear);
+    }
+}

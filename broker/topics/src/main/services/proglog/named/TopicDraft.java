@@ -1,0 +1,127 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.logs.v1.LogInfo;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.LogState;
+
+/// A catalogue in which [Edits] create, configure, reassign and delete topics. Each of those
+/// methods is idempotent, and its cost depends only on its own topic. Not thread-safe.
+final class TopicDraft implements Edit.Target {
+
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+
+    private final TopicChanges changes;
+    private final CatalogueState base;
+    private final Placement placement;
+    private final Draft draft;
+    private final long origin;
+    private final Deadline elections;
+    private @Nullable Descriptions reports;
+
+    TopicDraft(TopicChanges changes, CatalogueState base, Deadline deadline) {
+        this.changes = changes;
+        this.base = base;
+        this.placement = changes.routes().node().placement(base);
+        this.draft = placement.draft();
+        this.origin = TopicCreation.origin(base);
+        this.elections = deadline.atMost(ELECTION);
+    }
+
+    CatalogueState all() {
+        return draft.all();
+    }
+
+    @Override
+    public long editedBytes() {
+        return draft.editedBytes();
+    }
+
+    @Override
+    public void endEdit(boolean keeps) {
+        draft.endEdit(keeps);
+    }
+
+    /// Returns all partitions of the topic.
+    List<LogState> create(TopicCreation asked) {
+        LogState usual = changes.usual();
+        TopicSettings settings =
+                new TopicSettings(usual).changed(chosen -> chosen.putAll(asked.settings()), usual);
+        List<LogState> there = draft.partitions(asked.topic());
+        boolean adopts = asked.mayAdopt(there) && areEmpty(there);
+        if (adopts || there.isEmpty()) {
+            changes.requireFormat(settings.format(), base, there);
+        }
+        return asked.applyTo(placement, settings, adopts, origin);
+    }
+
+    // Only a leader knows of every acknowledged record.
+    private boolean areEmpty(List<LogState> partitions) {
+        boolean areLed = changes.awaitLeaders(partitions, elections);
+        if (reports == null || (areLed && lackLeader(reports.of(partitions)))) {
+            reports = Descriptions.ask(changes.routes().node().reports());
+        }
+        List<LogInfo> now = reports.of(partitions);
+        if (now.stream().anyMatch(partition -> partition.getNext() > 0)) {
+            return false;
+        }
+        if (lackLeader(now)) {
+            throw new LogUnavailableException(
+                    "'%s' was created on first use, and has no leader that could tell whether it is empty"
+                            .formatted(partitions.getFirst().getName()));
+        }
+        return true;
+    }
+
+    private static boolean lackLeader(List<LogInfo> partitions) {
+        return partitions.stream().anyMatch(partition -> partition.getLeader().isEmpty());
+    }
+
+    /// Returns the first partition with its new settings.
+    LogState configure(LogState first, Consumer<Map<String, String>> change) {
+        List<LogState> partitions = partitions(first);
+        TopicSettings before = new TopicSettings(current(first));
+        TopicSettings settings = before.changed(change, changes.usual());
+        if (settings.format() > before.format()) {
+            changes.requireFormat(settings.format(), base, partitions);
+        }
+        partitions.forEach(partition ->
+                draft.put(settings.copyTo(partition.toBuilder()).clearIsImplicit().build()));
+        return current(first);
+    }
+
+    LogState reassign(LogState partition, ExplicitAssignment chosen) {
+        draft.put(chosen.reassigned(current(partition), placement));
+        return current(partition);
+    }
+
+    /// Returns `first`.
+    LogState delete(LogState first) {
+        partitions(first).forEach(draft::remove);
+        return first;
+    }
+
+    private LogState current(LogState partition) {
+        return draft.find(partition.getName())
+                .filter(now -> now.getId() == partition.getId())
+                .orElseThrow(() -> Calls.unknown(partition.getName()));
+    }
+
+    // Those of the topic that begins with `first`, and of no later topic of its name.
+    private List<LogState> partitions(LogState first) {
+        String topic = PartitionNames.topic(first.getName());
+        if (!topic.equals(first.getName())) {
+            throw new IllegalArgumentException(
+                    "'%s' is a partition: it is configured and deleted with '%s'"
+                            .formatted(first.getName(), topic));
+        }
+        List<LogState> now = draft.partitions(topic);
+        return !now.isEmpty() && now.getFirst().getId() == first.getId() ? now : List.of();
+    }
+}
