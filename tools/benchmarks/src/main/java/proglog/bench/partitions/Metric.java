@@ -14,10 +14,14 @@ enum Metric {
     CREATE_FEW("creating a topic on the empty cluster, ms"),
     CREATE_MANY("creating one more topic on the full cluster, ms"),
     CREATE_ALL("creating all partitions, until they are in sync, s"),
+    CREATE_BATCH("of those, one request for 50 topics of 12 partitions, s"),
     DISK("disk of an empty partition's replica, KiB"),
-    FAILOVER("from `kill -9` until every partition has taken an append, s"),
+    FAILOVER("from `kill -9` of one node until every partition has taken an append, s"),
     RESTART("from the restart until the node is ready, s"),
-    MEMORY("resident memory of a node without mapped files, MiB"),
+    CRASH("from `kill -9` and restart of all nodes until every partition has taken an append, s"),
+    KCAT("kcat reading the widest topic, s"),
+    CONSUME("`consume --topic` of the widest topic, s"),
+    MEMORY("resident memory of a node a minute after the load, without mapped files, MiB"),
     MAPPED_MEMORY("resident memory of a node with mapped files, MiB"),
     OPEN_FILES("open files of a node");
 

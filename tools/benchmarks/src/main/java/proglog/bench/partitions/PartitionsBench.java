@@ -21,12 +21,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import proglog.bench.Logging;
 import proglog.bench.MachineInfo;
+import proglog.bench.ResultsTable;
 import proglog.bench.Scratch;
 import proglog.bench.SourceCommit;
 import proglog.bench.cluster.ServeCommand;
 import proglog.bench.compare.others.ThreeBrokers;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `proglog bench partitions`: what many idle partitions cost, beside Kafka.
 @Command(
@@ -83,9 +82,17 @@ public final class PartitionsBench implements Callable<Integer> {
             names = "--window",
             paramLabel = "SECONDS",
             description =
-                    "How long idle nodes and the write rate are measured (default: 15, or 6 with"
+                    "How long idle nodes and the write rate are measured (default: 9, or 6 with"
                             + " --quick).")
     private Optional<Integer> windowSeconds = Optional.empty();
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            description =
+                    "The limit of the first load's warm-up; the second load gets a quarter of it"
+                            + " (default: 120, or 20 with --quick).")
+    private Optional<Integer> warmUpSeconds = Optional.empty();
 
     @Option(
             names = "--jvm-option",
@@ -113,6 +120,18 @@ public final class PartitionsBench implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Write the figures to this file as JSON.")
     private Optional<Path> json = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Do not measure, but read the results that --json wrote to this file.")
+    private Optional<Path> from = Optional.empty();
+
+    @Option(
+            names = "--results",
+            paramLabel = "FILE",
+            description = "Put the table into this file, as in docs/limits.md.")
+    private Optional<Path> results = Optional.empty();
 
     @Option(
             names = {"-h", "--help"},
@@ -143,16 +162,22 @@ public final class PartitionsBench implements Callable<Integer> {
             if (isOfBackups) {
                 return measureBackups(plan);
             }
-            PartitionsReport report = measure(plan);
-            spec.commandLine().getOut().print(new PartitionsTable(report).toMarkdown());
+            if (results.isPresent()) {
+                var _ = withTable(results.get(), ""); // a wrong page fails before the long run
+            }
+            PartitionsReport report =
+                    from.isPresent() ? PartitionsReport.read(from.get()) : measure(plan);
+            String table = new PartitionsTable(report).toMarkdown();
+            spec.commandLine().getOut().print(table);
             spec.commandLine().getOut().flush();
             if (json.isPresent()) {
-                JsonMapper mapper =
-                        JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-                Files.writeString(json.get(), mapper.writeValueAsString(report) + "\n");
+                report.write(json.get());
             }
             if (report.systems().allMatch(system -> system.figures().isEmpty())) {
                 return CommandLine.ExitCode.USAGE;
+            }
+            if (results.isPresent()) {
+                Files.writeString(results.get(), withTable(results.get(), table));
             }
             return report.systems().allMatch(system -> system.failures().isEmpty()) ? 0 : 1;
         } catch (IOException failure) {
@@ -161,14 +186,26 @@ public final class PartitionsBench implements Callable<Integer> {
         }
     }
 
+    private static String withTable(Path page, String table) throws IOException {
+        return ResultsTable.replace(Files.readString(page), "partitions", table);
+    }
+
+    private ServeCommand program() {
+        return checkout.map(ServeCommand::new).orElseGet(ServeCommand::here);
+    }
+
     private Plan plan() {
         try {
+            if (isOfBackups && (from.isPresent() || results.isPresent())) {
+                throw new IllegalArgumentException("--backup takes neither --from nor --results");
+            }
             if (!includes(PROGLOG) && !includes(KAFKA)) {
                 throw new IllegalArgumentException(
                         "--only is %s, must be proglog or kafka".formatted(only.orElseThrow()));
             }
-            Duration window = Duration.ofSeconds(windowSeconds.orElse(isQuick ? 6 : 15));
-            return new Plan(partitions, busy, window, isQuick);
+            Duration window = Duration.ofSeconds(windowSeconds.orElse(isQuick ? 6 : 9));
+            Duration warmUp = Duration.ofSeconds(warmUpSeconds.orElse(isQuick ? 20 : 120));
+            return new Plan(partitions, busy, window, warmUp, isQuick);
         } catch (IllegalArgumentException mistake) {
             throw new ParameterException(spec.commandLine(), mistake.getMessage());
         }
@@ -180,9 +217,8 @@ public final class PartitionsBench implements Callable<Integer> {
 
     private ThreeBrokers startProglog(Path home, Plan plan)
             throws IOException, InterruptedException {
-        ServeCommand serve = checkout.map(ServeCommand::new).orElseGet(ServeCommand::here);
         List<String> options = List.of("--max-log-copies=" + plan.replicaLimit());
-        return ThreeBrokers.startProglog(home, serve, jvmOptions, options);
+        return ThreeBrokers.startProglog(home, program(), jvmOptions, options);
     }
 
     private int measureBackups(Plan plan) throws IOException, InterruptedException {
@@ -206,13 +242,17 @@ public final class PartitionsBench implements Callable<Integer> {
                 machine,
                 partitions,
                 busy,
-                includes(PROGLOG) ? Optional.of(measure("Proglog", ours, plan)) : Optional.empty(),
+                includes(PROGLOG)
+                        ? Optional.of(measure("Proglog", ours, Optional.of(program()), plan))
+                        : Optional.empty(),
                 includes(KAFKA)
-                        ? Optional.of(measure("Kafka", ThreeBrokers::startKafka, plan))
+                        ? Optional.of(
+                                measure("Kafka", ThreeBrokers::startKafka, Optional.empty(), plan))
                         : Optional.empty());
     }
 
-    private SystemResult measure(String name, Starter starter, Plan plan)
+    private SystemResult measure(
+            String name, Starter starter, Optional<ServeCommand> proglog, Plan plan)
             throws IOException, InterruptedException {
         Consumer<String> progress = line -> show(name, line);
         try (Scratch scratch = Scratch.create(directory, DISK_BYTES)) {
@@ -235,7 +275,11 @@ public final class PartitionsBench implements Callable<Integer> {
                 }
                 SystemResult result =
                         PartitionsRun.of(
-                                (name + " " + brokers.version()).strip(), brokers, plan, progress);
+                                (name + " " + brokers.version()).strip(),
+                                brokers,
+                                proglog,
+                                plan,
+                                progress);
                 if (!result.failures().isEmpty()) {
                     progress.accept("the server logs are in " + keep(brokers.serverLogs()));
                 }

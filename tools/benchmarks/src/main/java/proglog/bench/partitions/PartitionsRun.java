@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ import proglog.bench.Await;
 import proglog.bench.Numbers;
 import proglog.bench.RawFiles;
 import proglog.bench.Samples;
+import proglog.bench.cluster.ServeCommand;
 import proglog.bench.compare.others.ThreeBrokers;
 
 /// Measures one system, first without the idle partitions and then with them. Each load begins when
@@ -26,6 +28,7 @@ import proglog.bench.compare.others.ThreeBrokers;
 final class PartitionsRun {
 
     private static final int TURNS = 3;
+    private static final int SECOND_WARM_UP_SHARE = 4; // the first has compiled most of the code
     private static final int UNCOUNTED_CREATIONS = 3;
     private static final double WARM_COMPILER_PERCENT = 8;
     private static final Duration WARM_UP_TURN = Duration.ofSeconds(4);
@@ -56,12 +59,19 @@ final class PartitionsRun {
 
     /// Measures nodes that have no topics yet. The result has the failure of each phase that
     /// failed.
-    static SystemResult of(String name, ThreeBrokers brokers, Plan plan, Consumer<String> progress)
+    ///
+    /// @param proglog the program of the nodes; empty for Kafka
+    static SystemResult of(
+            String name,
+            ThreeBrokers brokers,
+            Optional<ServeCommand> proglog,
+            Plan plan,
+            Consumer<String> progress)
             throws InterruptedException {
         try (Topics topics = Topics.connect(brokers, plan.patience())) {
             PartitionsRun run = new PartitionsRun(brokers, topics, plan, progress);
             if (run.measureFew()) {
-                run.measureMany();
+                run.measureMany(proglog.map(program -> new Readers(brokers, program, plan)));
             }
             return new SystemResult(name, run.figures, run.notes, run.failures);
         }
@@ -74,7 +84,7 @@ final class PartitionsRun {
         }
         phase(
                 "the busy partitions alone",
-                () -> load(Metric.WRITES_FEW, Metric.P50_FEW, Metric.P99_FEW));
+                () -> load(plan.warmUp(), Metric.WRITES_FEW, Metric.P50_FEW, Metric.P99_FEW));
         if (!phase("deleting the busy partitions", () -> topics.delete(busy.keySet()))) {
             return false;
         }
@@ -82,17 +92,30 @@ final class PartitionsRun {
         return true;
     }
 
-    private void measureMany() throws InterruptedException {
+    private void measureMany(Optional<Readers> readers) throws InterruptedException {
         if (!phase("creating %s partitions".formatted(plan.partitions()), this::fill)) {
             return;
         }
         phase(
                 "the busy partitions beside the idle ones",
-                () -> load(Metric.WRITES_MANY, Metric.P50_MANY, Metric.P99_MANY));
-        phase("creating topics on the full cluster", () -> createMore(Metric.CREATE_MANY));
+                () ->
+                        load(
+                                plan.warmUp().dividedBy(SECOND_WARM_UP_SHARE),
+                                Metric.WRITES_MANY,
+                                Metric.P50_MANY,
+                                Metric.P99_MANY));
+        long loadEnd = System.nanoTime();
         phase("idle with all partitions", () -> idle(Metric.IDLE_CPU_MANY));
-        phase("memory and files", this::weigh);
+        phase("memory and files", () -> weigh(loadEnd));
+        phase("creating topics on the full cluster", () -> createMore(Metric.CREATE_MANY));
+        // Kafka gets these records too, so that both systems recover the same partitions.
+        if (plan.wide() > 0
+                && phase("writing the widest topic", this::fillWideTopic)
+                && readers.isPresent()) {
+            read(readers.get());
+        }
         phase("killing a node", this::killAndRestart);
+        phase("killing all nodes", this::crash);
 
         // This baseline comes last, because only thousands of creations warm up their code.
         if (phase("deleting all partitions", this::empty)) {
@@ -120,16 +143,60 @@ final class PartitionsRun {
 
     private void create(Map<String, Integer> partitions) throws IOException, InterruptedException {
         topics.create(partitions);
-        topics.awaitInSync(partitions.keySet());
+        topics.awaitCreated(partitions);
     }
 
     private void fill() throws IOException, InterruptedException {
         double before = footprint.diskKibibytes();
         long start = System.nanoTime();
-        create(plan.topics());
+        create(plan.singleTopics());
+        createTogether(plan.batchTopics());
         put(Metric.CREATE_ALL, RawFiles.seconds(start));
         settle(Metric.DISK);
         put(Metric.DISK, (footprint.diskKibibytes() - before) / plan.partitions());
+    }
+
+    private void createTogether(Map<String, Integer> batch)
+            throws IOException, InterruptedException {
+        if (batch.size() < Plan.BATCH_TOPICS) {
+            notes.add(
+                    "--partitions left room for only %s of the %s topics of one request"
+                            .formatted(batch.size(), Plan.BATCH_TOPICS));
+        }
+        if (!batch.isEmpty()) {
+            long start = System.nanoTime();
+            topics.createTogether(batch);
+            topics.awaitCreated(batch);
+            put(Metric.CREATE_BATCH, RawFiles.seconds(start));
+        }
+    }
+
+    private void fillWideTopic() throws IOException, InterruptedException {
+        try (Writes writes = Writes.connect(brokers, plan)) {
+            writes.fillWideTopic();
+        }
+    }
+
+    // The second round counts, so that neither command warms up the nodes for the other.
+    private void read(Readers readers) throws InterruptedException {
+        notes.add(
+                String.format(
+                        Locale.ROOT,
+                        "the widest topic had %,d partitions and %,d records",
+                        plan.wide(),
+                        plan.wide() * Plan.WIDE_RECORDS));
+        boolean runsKcat = Readers.hasKcat();
+        boolean runsConsume = true;
+        if (!runsKcat) {
+            notes.add("kcat is not on the PATH, so its row is left out");
+        }
+        for (int round = 0; round < 2; round++) {
+            runsKcat = runsKcat && phase("kcat", () -> put(Metric.KCAT, readers.kcatSeconds()));
+            runsConsume =
+                    runsConsume
+                            && phase(
+                                    "consume", () -> put(Metric.CONSUME, readers.consumeSeconds()));
+        }
     }
 
     private void empty() throws IOException, InterruptedException {
@@ -137,10 +204,10 @@ final class PartitionsRun {
         settle(Metric.CREATE_FEW);
     }
 
-    private void load(Metric rate, Metric median, Metric p99)
+    private void load(Duration warmUp, Metric rate, Metric median, Metric p99)
             throws IOException, InterruptedException {
         try (Writes writes = Writes.connect(brokers, plan)) {
-            double compiler = warmUp(writes);
+            double compiler = warmUp(writes, Deadline.after(warmUp));
             if (compiler > WARM_COMPILER_PERCENT) {
                 notes.add(
                         "the JIT compiler still took %s %% of the nodes' CPU time before \"%s\""
@@ -163,8 +230,7 @@ final class PartitionsRun {
 
     // Returns the compiler's percentage of the last turn. On a few cores, the rate is too noisy to
     // show when it has stopped rising.
-    private double warmUp(Writes writes) throws IOException, InterruptedException {
-        Deadline limit = Deadline.after(plan.warmUp());
+    private double warmUp(Writes writes, Deadline limit) throws IOException, InterruptedException {
         double compiler;
         do {
             CpuReading before = CpuReading.of(brokers.processes());
@@ -208,7 +274,13 @@ final class PartitionsRun {
         }
     }
 
-    private void weigh() throws IOException {
+    private void weigh(long loadEndNanos) throws IOException, InterruptedException {
+        Duration rested = Duration.ofNanos(System.nanoTime() - loadEndNanos);
+        if (rested.compareTo(plan.rest()) > 0) {
+            notes.add("the memory was read %s s after the load".formatted(rested.toSeconds()));
+        } else {
+            Thread.sleep(plan.rest().minus(rested));
+        }
         brokers.requireAlive();
         put(Metric.MEMORY, footprint.anonymousMebibytes());
         put(Metric.MAPPED_MEMORY, footprint.residentMebibytes());
@@ -247,6 +319,18 @@ final class PartitionsRun {
             topics.awaitInSync(plan.topics().keySet()); // the appends have taken it out of each ISR
         }
         put(Metric.RESTART, RawFiles.seconds(start));
+    }
+
+    private void crash() throws IOException, InterruptedException {
+        topics.awaitInSync(plan.topics().keySet());
+        try (Writes writes = Writes.connectForFailover(brokers, plan)) {
+            long start = System.nanoTime();
+            brokers.killAndRestartAll();
+            progress.accept("  their processes are " + brokers.processes());
+            writes.appendToEach(plan.topics());
+            put(Metric.CRASH, RawFiles.seconds(start));
+        }
+        topics.awaitInSync(plan.topics().keySet()); // the next phase needs all three nodes
     }
 
     private boolean isReady(URI probe) throws IOException {

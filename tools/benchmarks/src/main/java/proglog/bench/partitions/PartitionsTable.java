@@ -28,7 +28,9 @@ record PartitionsTable(PartitionsReport report) {
                         report.kafka().map(SystemResult::name).orElse("Kafka")));
         lines.add("|---|---:|---:|---:|---|");
         for (Metric metric : Metric.values()) {
-            lines.add(row(metric));
+            if (metric != Metric.KCAT || ours(metric).isPresent()) {
+                lines.add(row(metric));
+            }
         }
         lines.add("");
         for (SystemResult system : report.systems().toList()) {
@@ -52,6 +54,11 @@ record PartitionsTable(PartitionsReport report) {
     private String aim(Metric metric) {
         return switch (metric) {
             case IDLE_CPU_MANY -> atMostAbove(2, metric, Metric.IDLE_CPU_FEW);
+            case WRITES_FEW ->
+                    verdict(
+                            "at least 0.8 times Kafka's",
+                            overKafka(metric),
+                            ratio -> ratio >= A_FIFTH_LESS);
             case WRITES_MANY ->
                     verdict(
                             "at least 0.8 times the row above",
@@ -64,9 +71,14 @@ record PartitionsTable(PartitionsReport report) {
                             + "; "
                             + atMostTwiceKafkas(metric);
             case DISK -> verdict("at most 100", ours(metric), kib -> kib <= DISK_KIB);
-            case FAILOVER, MEMORY ->
+            case CREATE_ALL, FAILOVER, RESTART, CRASH, MEMORY ->
                     verdict("at most Kafka's", overKafka(metric), ratio -> ratio <= 1);
-            case RESTART -> atMostTwiceKafkas(metric);
+            case CONSUME ->
+                    verdict(
+                            "at most twice kcat's",
+                            ratio(ours(metric), ours(Metric.KCAT)),
+                            ratio -> ratio <= 2);
+            case CREATE_BATCH -> atMostTwiceKafkas(metric);
             default -> "";
         };
     }

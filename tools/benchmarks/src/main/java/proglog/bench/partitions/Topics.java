@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import proglog.Deadline;
 import proglog.bench.Await;
@@ -57,6 +58,43 @@ final class Topics implements AutoCloseable {
                             admin.createTopics(List.of(asked)).all(),
                             deadline);
         }
+    }
+
+    /// The same with one request for all.
+    void createTogether(Map<String, Integer> topics) throws IOException, InterruptedException {
+        List<NewTopic> asked =
+                topics.entrySet().stream()
+                        .map(topic -> new NewTopic(topic.getKey(), topic.getValue(), REPLICAS))
+                        .toList();
+        var _ = get("creating topics", admin.createTopics(asked).all(), Deadline.after(patience));
+    }
+
+    /// Waits until these new topics are in sync, and each node lists its replicas. Kafka reports a
+    /// full ISR before any broker has created a replica.
+    void awaitCreated(Map<String, Integer> topics) throws IOException, InterruptedException {
+        awaitInSync(topics.keySet());
+        long wanted = REPLICAS * topics.values().stream().mapToLong(Integer::longValue).sum();
+        Await.until(
+                "three replicas of every partition on disk",
+                patience,
+                POLL,
+                () -> storedReplicas(topics.keySet()) == wanted);
+    }
+
+    private long storedReplicas(Set<String> names) throws IOException, InterruptedException {
+        brokers.requireAlive();
+        Deadline deadline = Deadline.after(patience);
+        List<Integer> ids =
+                get("listing the nodes", admin.describeCluster().nodes(), deadline).stream()
+                        .map(Node::id)
+                        .toList();
+        return get("listing the replicas", admin.describeLogDirs(ids).allDescriptions(), deadline)
+                .values()
+                .stream()
+                .flatMap(directories -> directories.values().stream())
+                .flatMap(directory -> directory.replicaInfos().keySet().stream())
+                .filter(replica -> names.contains(replica.topic()))
+                .count();
     }
 
     void delete(Collection<String> names) throws IOException, InterruptedException {

@@ -33,6 +33,7 @@ final class Writes implements AutoCloseable {
         Map<String, Object> settings = new HashMap<>(brokers.clientSettings());
         settings.put("acks", "all");
         settings.put("delivery.timeout.ms", (int) plan.patience().toMillis());
+        settings.put("max.block.ms", plan.patience().toMillis());
         settings.putAll(own);
         this.producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
@@ -105,6 +106,14 @@ final class Writes implements AutoCloseable {
             for (int partition = 0; partition < topic.getValue(); partition++) {
                 send(topic.getKey(), partition, () -> {});
             }
+        }
+        awaitAcknowledgements();
+    }
+
+    /// Writes the records of the wide topic, and waits for the acknowledgements.
+    void fillWideTopic() throws IOException, InterruptedException {
+        for (int record = 0; record < plan.wide() * Plan.WIDE_RECORDS; record++) {
+            send(Plan.WIDE_TOPIC, record / Plan.WIDE_RECORDS, () -> {});
         }
         awaitAcknowledgements();
     }

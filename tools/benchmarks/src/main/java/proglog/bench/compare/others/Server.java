@@ -77,6 +77,11 @@ final class Server implements AutoCloseable {
         close();
     }
 
+    /// Sends SIGKILL, and does not wait.
+    void beginKill() {
+        process.destroyForcibly();
+    }
+
     /// Kills it with SIGKILL, and waits until it has ended.
     void kill() {
         control.kill();

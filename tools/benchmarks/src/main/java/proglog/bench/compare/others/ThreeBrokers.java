@@ -93,13 +93,20 @@ public final class ThreeBrokers implements AutoCloseable {
                                         .formatted(ports.get(node).admin())));
     }
 
+    /// The directory with the certificates of the nodes and their clients.
+    public Path certificates() {
+        return cluster.servers().getFirst().home().resolveSibling("certs");
+    }
+
+    /// Where the first node of Proglog serves its own clients.
+    public String rpcAddress() {
+        return "127.0.0.1:" + ports.getFirst().rpc();
+    }
+
     /// Writes a backup of Proglog's cluster, which the first node serves, to `target`.
     public void backUp(OutputStream target) throws IOException {
-        Path certificates = cluster.servers().getFirst().home().resolveSibling("certs");
-        try (MutualTls tls = MutualTls.open(TlsFiles.in(certificates, "root"))) {
-            ManagedChannel channel =
-                    Grpc.newChannelBuilder("127.0.0.1:" + ports.getFirst().rpc(), tls.client())
-                            .build();
+        try (MutualTls tls = MutualTls.open(TlsFiles.in(certificates(), "root"))) {
+            ManagedChannel channel = Grpc.newChannelBuilder(rpcAddress(), tls.client()).build();
             try {
                 var _ = Backup.write(channel, target);
             } finally {
@@ -116,6 +123,15 @@ public final class ThreeBrokers implements AutoCloseable {
     /// Kills the node with SIGKILL, and waits until it has ended.
     public void kill(int node) {
         cluster.servers().get(node).kill();
+    }
+
+    /// Sends SIGKILL to all nodes before it waits for any, and then starts their processes again.
+    public void killAndRestartAll() throws IOException {
+        cluster.servers().forEach(Server::beginKill);
+        cluster.servers().forEach(Server::kill);
+        for (Server server : cluster.servers()) {
+            server.restart();
+        }
     }
 
     /// Starts the process of a killed node.
