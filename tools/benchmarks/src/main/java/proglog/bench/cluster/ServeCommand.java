@@ -35,22 +35,16 @@ public record ServeCommand(Path checkout) {
         }
     }
 
-    /// `proglog` without arguments.
-    public List<String> program() throws IOException {
+    /// The command of `node-<number>`, whose files are below `directory` under that name. The first
+    /// node starts the cluster.
+    public List<String> ofNode(Path directory, List<Ports> ports, int number) throws IOException {
+        String name = "node-" + number;
         List<String> command = new ArrayList<>();
         command.add(BenchProcess.java());
         command.add("@" + checkout.resolve("tools/launcher/jvm.flags").toAbsolutePath());
         command.add("-Xmx1G");
         command.addAll(List.of("-cp", BenchProcess.classPath(checkout, "ch10-deploy")));
         command.add(Main.class.getName());
-        return List.copyOf(command);
-    }
-
-    /// The command of `node-<number>`, whose files are below `directory` under that name. The first
-    /// node starts the cluster.
-    public List<String> ofNode(Path directory, List<Ports> ports, int number) throws IOException {
-        String name = "node-" + number;
-        List<String> command = new ArrayList<>(program());
         command.addAll(
                 AgentCluster.arguments(directory, directory.resolve(name), ports.get(number)));
         command.add("--node-name=" + name);

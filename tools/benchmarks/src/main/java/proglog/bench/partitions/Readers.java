@@ -27,7 +27,8 @@ record Readers(ThreeBrokers brokers, ServeCommand proglog, Plan plan) {
     }
 
     double consumeSeconds() throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(proglog.program());
+        List<String> command = new ArrayList<>();
+        command.add(proglog.checkout().resolve("proglog").toAbsolutePath().toString());
         command.addAll(List.of("consume", "--topic", Plan.WIDE_TOPIC, "--format", FORMAT));
         command.addAll(List.of("--addr", brokers.rpcAddress()));
         command.addAll(List.of("--certs", brokers.certificates().toString()));
