@@ -52,4 +52,14 @@ final class RebalanceWarningsTest {
         assertThat(warnings.lostZone(List.of("n0")).orElseThrow()).contains("only one zone is");
         assertThat(inZones("", "", "").lostZone(List.of("n0"))).isPresent();
     }
+
+    @Test
+    void warnsOfANodeWithoutAZoneOnlyIfItStaysAmongNodesWithOne() {
+        assertThat(inZones("a", "b", "c", "").all(List.of()))
+                .singleElement()
+                .asString()
+                .startsWith("the setting zone is missing on n3;");
+        assertThat(inZones("a", "b", "c", "").all(List.of("n3"))).isEmpty();
+        assertThat(inZones("", "", "").all(List.of())).isEmpty();
+    }
 }

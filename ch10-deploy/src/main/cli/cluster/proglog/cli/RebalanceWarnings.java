@@ -38,9 +38,12 @@ record RebalanceWarnings(RebalanceResponse plan) {
         return all;
     }
 
-    /// The [#shortfalls], and the warning of [#lostZone].
+    /// The [#shortfalls], and the warnings of [#lostZone] and [#missingZone].
     List<String> all(List<String> without) {
-        return Stream.concat(shortfalls().stream(), lostZone(without).stream()).toList();
+        List<String> all = new ArrayList<>(shortfalls());
+        lostZone(without).ifPresent(all::add);
+        missingZone(without).ifPresent(all::add);
+        return all;
     }
 
     /// Fails if there are [#shortfalls].
@@ -62,6 +65,24 @@ record RebalanceWarnings(RebalanceResponse plan) {
                                         String.join(", ", without),
                                         left == 1 ? "one zone is" : "two zones are"))
                 : Optional.empty();
+    }
+
+    /// The warning that only some of the nodes that stay have a zone.
+    Optional<String> missingZone(List<String> without) {
+        List<Node> staying =
+                plan.getNodesList().stream()
+                        .filter(node -> !without.contains(node.getName()))
+                        .toList();
+        List<String> lacking =
+                staying.stream()
+                        .filter(node -> node.getZone().isEmpty())
+                        .map(Node::getName)
+                        .toList();
+        return lacking.isEmpty() || lacking.size() == staying.size()
+                ? Optional.empty()
+                : Optional.of(
+                        "the setting zone is missing on %s; such a node counts as a zone of its own, so partitions are at risk if it shares a zone with others: set it, and rebalance again"
+                                .formatted(String.join(", ", lacking)));
     }
 
     // A node without a zone counts as a zone of its own.
