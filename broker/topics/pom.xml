@@ -146,6 +146,7 @@
             <id>source-directories</id>
             <configuration>
               <sources>
+                <source>src/main/warnings</source>
                 <source>src/main/access</source>
                 <source>src/main/backups</source>
                 <source>src/main/services</source>

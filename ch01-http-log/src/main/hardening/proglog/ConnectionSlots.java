@@ -101,6 +101,12 @@ public final class ConnectionSlots {
                                         perAddress));
     }
 
+    /// The fraction of the slots that is taken, in all or by one address, whichever is more.
+    public synchronized double usage() {
+        int most = byAddress.values().stream().mapToInt(Set::size).max().orElse(0);
+        return Math.max((double) all.size() / total, (double) most / perAddress);
+    }
+
     /// How many slots are taken.
     public synchronized int taken() {
         return all.size();

@@ -34,6 +34,7 @@ final class ConnectionSlotsTest {
 
         assertThat(closed).hasSize(60).allMatch(port -> port > 18);
         assertThat(slots.taken()).isEqualTo(40);
+        assertThat(slots.usage()).as("of one address").isEqualTo(1);
         assertThat(logged).hasSize(3).allMatch(line -> line.contains("of stranger at "));
     }
 

@@ -85,6 +85,10 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
                         limits.connections(), limits.connectionsPerAddress(), IDLE, log);
     }
 
+    double usage() {
+        return slots.usage();
+    }
+
     /// Applies the limits for connections to `builder`.
     NettyServerBuilder install(
             NettyServerBuilder builder,

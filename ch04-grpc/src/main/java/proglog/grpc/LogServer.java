@@ -44,6 +44,7 @@ public final class LogServer implements AutoCloseable {
 
     private final Server server;
     private final EventLoopGroup loops;
+    private final ConnectionLimiter connections;
     private final StreamDrainer drainer;
     private final HealthStatusManager health;
     private final List<String> services;
@@ -54,6 +55,7 @@ public final class LogServer implements AutoCloseable {
     private LogServer(
             Server server,
             EventLoopGroup loops,
+            ConnectionLimiter connections,
             StreamDrainer drainer,
             HealthStatusManager health,
             List<String> services,
@@ -61,6 +63,7 @@ public final class LogServer implements AutoCloseable {
             String callers) {
         this.server = server;
         this.loops = loops;
+        this.connections = connections;
         this.drainer = drainer;
         this.health = health;
         this.services = services;
@@ -192,6 +195,7 @@ public final class LogServer implements AutoCloseable {
                     new LogServer(
                             builder.build(),
                             loops,
+                            connections,
                             drainer,
                             health,
                             names(),
@@ -244,6 +248,11 @@ public final class LogServer implements AutoCloseable {
     /// The address that the server listens on, with the actual port if 0 was requested.
     public InetSocketAddress address() {
         return (InetSocketAddress) server.getListenSockets().getFirst();
+    }
+
+    /// The used fraction of the limits on connections.
+    public double connectionUsage() {
+        return connections.usage();
     }
 
     /// Sets the status that `grpc.health.v1` reports. The initial status is `SERVING`.

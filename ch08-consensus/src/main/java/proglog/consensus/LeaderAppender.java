@@ -82,7 +82,7 @@ public final class LeaderAppender {
                 inFlight.clear();
                 term = now.term();
             }
-            machine.requireRoom(batch.sequence(), config.clock());
+            machine.recent().requireRoom(batch.sequence(), config.clock());
             return batch.sequence().isNone()
                     ? propose(command)
                     : proposeOnce(batch.sequence(), command);

@@ -5,7 +5,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,7 +19,6 @@ import proglog.Task;
 import proglog.consensus.positions.PositionCommand;
 import proglog.consensus.positions.SavedPositions;
 import proglog.consensus.records.AppliedRecords;
-import proglog.consensus.records.RaftLogReader;
 
 /// The state of the log on each node: the next offset, the latest batches of each producer, and the
 /// positions that consumers saved. Thread-safe; only one thread applies commands.
@@ -46,7 +44,6 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
     private final Producers producers = new Producers(); // written under lock
     private final RecentProducers recent = new RecentProducers(); // written under lock
     private final SavedPositions positions = new SavedPositions(); // written under lock
-    private volatile boolean isCrowded; // written under lock
     private volatile long nextOffset; // written under lock
     private volatile long lastTimeNanos; // written under lock
 
@@ -81,7 +78,6 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
         try {
             OffsetRange offsets = count(index, batch);
             recent.remember(batch.sequence(), offsets, lastTimeNanos);
-            isCrowded = recent.isFull();
             return offsets;
         } finally {
             lock.unlock();
@@ -144,16 +140,8 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
         }
     }
 
-    /// Fails if a batch with `sequence` must wait, because too many producers are remembered.
-    void requireRoom(ProducerSequence sequence, InstantSource clock) {
-        if (isCrowded && !sequence.isNone()) {
-            lock.lock();
-            try {
-                recent.requireRoom(sequence, RaftLogReader.nanos(clock.instant()));
-            } finally {
-                lock.unlock();
-            }
-        }
+    RecentProducers recent() {
+        return recent;
     }
 
     /// The latest applied position of `name`.

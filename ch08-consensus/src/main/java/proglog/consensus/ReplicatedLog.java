@@ -21,6 +21,7 @@ import proglog.OffsetRange;
 import proglog.consensus.records.AppliedRecords;
 import proglog.consensus.records.CommitListener;
 import proglog.consensus.records.CopiedRecords;
+import proglog.consensus.records.RaftLogReader;
 import proglog.consensus.records.ReadConsistency;
 import proglog.consensus.records.ReplicaReads;
 import proglog.consensus.routing.Acknowledged;
@@ -58,6 +59,7 @@ public final class ReplicatedLog implements CommitLog {
     private final AppendRouter appends;
     private final Optional<LeaderAppender> pipelined; // if the engine keeps their order
     private final Positions positions;
+    private final RecentProducers producers;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private ReplicatedLog(
@@ -80,6 +82,7 @@ public final class ReplicatedLog implements CommitLog {
                         records, this::otherLogs, new LogFailures(config.telemetry().meter()));
         this.appends = new AppendRouter(consensus, proposals, forwarding, watch, config);
         this.pipelined = keepsOrder ? Optional.of(proposals) : Optional.empty();
+        this.producers = machine.recent();
         this.positions = new Positions(consensus, machine, readConsistency, config);
         this.watching = consensus.listen(this::changed);
     }
@@ -227,6 +230,11 @@ public final class ReplicatedLog implements CommitLog {
     /// is stalled, the result is unavailable for the records that only other nodes have.
     public CommitLog forClients(CommitLog view) {
         return new Standstill(records.mark(), this::otherLogs).guard(view);
+    }
+
+    /// The used fraction of the room for recent producers. At 1, a new producer must wait.
+    public double producerUsage() {
+        return producers.usage(RaftLogReader.nanos(config.clock().instant()));
     }
 
     /// The positions that consumers saved in the cluster.

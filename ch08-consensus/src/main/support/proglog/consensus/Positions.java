@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -152,6 +153,18 @@ public final class Positions {
     /// The positions that this node has applied, without asking any other.
     public Map<String, Long> applied() {
         return machine.positions();
+    }
+
+    /// The fraction of [#MAX_NAMES] in use, or of the largest family's share if that is more.
+    public double usage() {
+        long abandoned = machine.lastTimeNanos() - ABANDONED.toNanos();
+        List<String> used = machine.positions(saved -> saved.savedAfter(abandoned));
+        Map<String, Integer> families = new HashMap<>();
+        used.forEach(name -> families.merge(Share.family(name), 1, Integer::sum));
+        int largest = families.values().stream().reduce(0, Math::max);
+        return Math.max(
+                (double) used.size() / MAX_NAMES,
+                OF_A_FAMILY.usage(largest, MAX_NAMES, used.size()));
     }
 
     /// The id of the log, as far as this node has applied it; 0 if there is none yet.

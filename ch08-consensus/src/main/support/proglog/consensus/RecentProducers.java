@@ -4,6 +4,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,9 +15,11 @@ import proglog.OffsetRange;
 import proglog.ProducerForgottenException;
 import proglog.ProducerSequence;
 import proglog.Producers;
+import proglog.consensus.records.RaftLogReader;
 
 /// The last batches of every producer that has appended in the last ten minutes, by the times of
-/// the appends. Not thread-safe.
+/// the appends. Any thread may ask for room and usage, but the other calls must not overlap a
+/// change.
 ///
 /// Chapter 1's [Producers] evicts a producer when 1,024 others have appended, which may be between
 /// a batch and its retry. Only the leader's check before a proposal asks this table, so replicas of
@@ -32,6 +35,7 @@ final class RecentProducers {
     private static final int WIDTH = 3; // sequence, first offset, next offset
 
     private final SequencedMap<Long, Recent> byProducer = new LinkedHashMap<>(); // the idlest first
+    private volatile boolean isCrowded; // written under the lock
 
     private static final class Recent {
         long timeNanos;
@@ -73,7 +77,7 @@ final class RecentProducers {
     }
 
     /// Notes a batch that was appended at `timeNanos`, and drops the producers that have expired.
-    void remember(ProducerSequence sequence, OffsetRange offsets, long timeNanos) {
+    synchronized void remember(ProducerSequence sequence, OffsetRange offsets, long timeNanos) {
         if (!sequence.isNone()) {
             Recent known = byProducer.get(sequence.producer());
             if (known == null) {
@@ -87,6 +91,7 @@ final class RecentProducers {
         while (hasExpired(timeNanos)) {
             byProducer.pollFirstEntry();
         }
+        isCrowded = isFull();
     }
 
     private boolean hasExpired(long timeNanos) {
@@ -94,17 +99,33 @@ final class RecentProducers {
                 && timeNanos - byProducer.firstEntry().getValue().timeNanos > KEPT.toNanos();
     }
 
+    /// The fraction of the limit that the producers take which have not expired at `timeNanos`.
+    synchronized double usage(long timeNanos) {
+        long expired =
+                byProducer.values().stream()
+                        .takeWhile(one -> timeNanos - one.timeNanos > KEPT.toNanos())
+                        .count();
+        return (double) (byProducer.size() - expired) / MAX_PRODUCERS;
+    }
+
     boolean isFull() {
         return byProducer.size() >= MAX_PRODUCERS;
     }
 
     /// Fails if the producer of `sequence` is a further one, and there is no room at `timeNanos`.
-    void requireRoom(ProducerSequence sequence, long timeNanos) {
+    synchronized void requireRoom(ProducerSequence sequence, long timeNanos) {
         if (isFull() && !hasExpired(timeNanos) && !byProducer.containsKey(sequence.producer())) {
             throw new LogUnavailableException(
                     ("%s producers have appended within %s minutes, and a new producer must wait:"
                                     + " reuse clients")
                             .formatted(MAX_PRODUCERS, KEPT.toMinutes()));
+        }
+    }
+
+    /// The same at the time of `clock`. It takes no lock while there is room.
+    void requireRoom(ProducerSequence sequence, InstantSource clock) {
+        if (isCrowded && !sequence.isNone()) {
+            requireRoom(sequence, RaftLogReader.nanos(clock.instant()));
         }
     }
 
@@ -122,12 +143,12 @@ final class RecentProducers {
         }
     }
 
-    void clear() {
+    synchronized void clear() {
         byProducer.clear();
     }
 
     /// Adds what [#writeTo] has written.
-    void readFrom(DataInput in) throws IOException {
+    synchronized void readFrom(DataInput in) throws IOException {
         for (int producers = in.readInt(); producers > 0; producers--) {
             Recent known = new Recent();
             byProducer.put(in.readLong(), known);

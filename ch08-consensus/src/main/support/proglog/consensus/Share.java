@@ -14,6 +14,11 @@ public record Share(int eighths) {
         return Math.max(0, limit - others) * eighths / 8;
     }
 
+    /// The fraction of its share that a holder uses, if it has `own` of what `all` holders have.
+    public double usage(long own, long limit, long all) {
+        return (double) own / Math.max(1, of(limit, all - own));
+    }
+
     /// What the names have in common that one program probably makes up, by a counter, a time or a
     /// UUID. `job-17` and `job-c3f0-9a` are of the family `job-#`, and `job-xk` is of `job-*`.
     public static String family(String name) {

@@ -168,6 +168,7 @@ final class PositionsTest {
         positions.save("job-0", 5, soon());
         positions.save("billing-1", 6, soon());
         assertThat(positions.applied()).hasSize(7501).containsEntry("job-0", 5L);
+        assertThat(positions.usage()).isBetween(1.0, 1.001);
     }
 
     @Test

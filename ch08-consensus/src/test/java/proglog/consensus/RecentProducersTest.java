@@ -71,12 +71,13 @@ final class RecentProducersTest {
         othersAppend(RecentProducers.MAX_PRODUCERS);
         InstantSource now = InstantSource.fixed(Instant.EPOCH);
 
-        machine.requireRoom(new ProducerSequence(1000, 65), now);
-        assertThatThrownBy(() -> machine.requireRoom(new ProducerSequence(7, 1), now))
+        machine.recent().requireRoom(new ProducerSequence(1000, 65), now);
+        assertThatThrownBy(() -> machine.recent().requireRoom(new ProducerSequence(7, 1), now))
                 .isInstanceOf(LogUnavailableException.class);
-        machine.requireRoom(
-                new ProducerSequence(7, 1),
-                InstantSource.offset(now, RecentProducers.KEPT.plusNanos(1)));
+        machine.recent()
+                .requireRoom(
+                        new ProducerSequence(7, 1),
+                        InstantSource.offset(now, RecentProducers.KEPT.plusNanos(1)));
     }
 
     @Test
@@ -117,6 +118,8 @@ final class RecentProducersTest {
             recent.remember(new ProducerSequence(producer, 1), offsets, 5);
         }
 
+        assertThat(recent.usage(KEPT_NANOS + 5)).isEqualTo(1);
+        assertThat(recent.usage(KEPT_NANOS + 6)).isZero();
         recent.requireRoom(new ProducerSequence(1, 2), 5);
         recent.requireRoom(newcomer, KEPT_NANOS + 6);
         assertThatThrownBy(() -> recent.requireRoom(newcomer, KEPT_NANOS + 5))

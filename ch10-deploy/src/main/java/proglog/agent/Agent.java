@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -122,6 +123,7 @@ public final class Agent implements AutoCloseable {
         }
         LogServer server =
                 wiring.serve(config.rpcBind(), services, Broker.actions(), NamedLogs::object);
+        logs.watchLimits(() -> Map.of("grpc_connections", server.connectionUsage()));
         parts.add(logs, NamedLogs::handOver); // the first step of closing
         return new Agent(config, parts, health, node, logs, server, admin);
     }

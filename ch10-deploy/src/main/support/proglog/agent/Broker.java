@@ -73,6 +73,7 @@ final class Broker {
         logs.topics().transactions().limitTimeout(config.transactionMaxTimeout());
         Map<String, String> common = CommonSettings.of(config);
         logs.expectOnAllNodes(() -> common);
+        logs.watchLimits(new ProcessLimits()::usage);
         health.addReady("logs", logs::starting);
         parts.add(BackgroundMetrics.show(telemetry.meter()), ObservableLongCounter::close);
         return List.of(
@@ -109,6 +110,8 @@ final class Broker {
     void serveKafka(KafkaConfig config, Security clients, String clusterId) throws IOException {
         KafkaPort port =
                 KafkaPort.start(config, logs.topics(), clients, telemetry.meter(), clusterId);
+        logs.watchLimits(port::usage);
+        logs.watchFailedLogins(port::failedLogins);
         FileMetrics.showUsers(parts, telemetry.meter(), parts.add(port, KafkaPort::close));
         if (!config.isPlaintext() || config.listeners().size() > 1) {
             logs.expectOnAllNodes(() -> CommonSettings.usersFile(port));
@@ -118,9 +121,9 @@ final class Broker {
     /// Opens Kafka's port for everyone.
     void serveKafkaForDev(List<DevListener> listeners, int autoCreate, String clusterId)
             throws IOException {
-        parts.add(
+        KafkaPort port =
                 KafkaPort.startForDev(
-                        listeners, autoCreate, logs.topics(), telemetry.meter(), clusterId),
-                KafkaPort::close);
+                        listeners, autoCreate, logs.topics(), telemetry.meter(), clusterId);
+        logs.watchLimits(parts.add(port, KafkaPort::close)::usage);
     }
 }

@@ -26,6 +26,11 @@ final class FetchSessions {
         this.room = new Semaphore(maxPartitions);
     }
 
+    /// How many more partitions the sessions may have.
+    int room() {
+        return room.availablePermits();
+    }
+
     /// Whether `asked` names all its partitions, and gets a result for each.
     static boolean isFull(FetchRequestData asked) {
         return asked.sessionEpoch() == FetchMetadata.INITIAL_EPOCH

@@ -1,5 +1,7 @@
 package proglog.kafka;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.VisibleText;
@@ -47,6 +49,25 @@ final class GroupRoom {
             }
             return isOfAMember ? NEW : NEW_WITHOUT_MEMBERS;
         }
+    }
+
+    /// The used fraction of each limit at which the first requests are rejected, by its name.
+    static Map<String, Double> usage(Coordinator.Term led) {
+        Map<String, Long> members = new HashMap<>();
+        led.inUse().forEach((name, group) -> members.put(name, group.bytes()));
+        led.epochGroups().inUse().forEach((name, group) -> members.put(name, group.bytes()));
+        long all = members.values().stream().reduce(0L, Long::sum);
+        members.replaceAll((name, bytes) -> bytes + led.stored(name).getSerializedSize());
+        long largest = members.values().stream().reduce(0L, Math::max);
+        return Map.of(
+                "all_groups",
+                        led.store()
+                                .usage(
+                                        STORED_BYTES,
+                                        new Share(Claim.METADATA.eighths),
+                                        OF_A_FAMILY),
+                "group_members", (double) all / Limits.GROUPS_BYTES,
+                "one_group", (double) largest / Limits.GROUP_BYTES);
     }
 
     /// Fails with `error` unless the group `name` of `committer` may take `growth` more bytes.

@@ -85,6 +85,7 @@ final class Apis {
                     ApiKeys.DESCRIBE_CONFIGS);
 
     private final MemoryPool responses = new MemoryPool(Limits.BUDGET_BYTES);
+    private final FetchSessions sessions = new FetchSessions(Limits.SESSION_PARTITIONS);
     private final Topics all;
     private final Function<Protocol, ServedVersions> served;
     private final MetadataApi metadata;
@@ -115,7 +116,7 @@ final class Apis {
         this.served = served;
         metadata = new MetadataApi(all, autoCreated, clusterId);
         produce = new ProduceApi(all, received, responses);
-        fetch = new FetchApi(all, responses, new FetchSessions(Limits.SESSION_PARTITIONS));
+        fetch = new FetchApi(all, responses, sessions);
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         epochGroups = new EpochGroupsApi(all, coordinator);
@@ -132,6 +133,10 @@ final class Apis {
 
     ApiVersionsResponseData withFeatures(ApiVersionsResponseData response) {
         return Features.addTo(response, all);
+    }
+
+    double sessionUsage() {
+        return 1 - (double) sessions.room() / Limits.SESSION_PARTITIONS;
     }
 
     PortMetrics metrics() {

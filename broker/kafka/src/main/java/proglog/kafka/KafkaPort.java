@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.ConnectionSlots;
@@ -46,6 +49,7 @@ public final class KafkaPort implements AutoCloseable {
     private final Optional<Security> security;
     private final Optional<Logins> logins;
     private final Listeners listeners;
+    private final Coordinator coordinator;
     private final Apis apis;
 
     /// @param security absent on `proglog dev`
@@ -66,7 +70,7 @@ public final class KafkaPort implements AutoCloseable {
                         : Optional.of(
                                 Logins.open(
                                         setup.usersFile().get(), topics.access(), meter, parts));
-        Coordinator coordinator = parts.add(Coordinator.start(topics), Coordinator::close);
+        this.coordinator = parts.add(Coordinator.start(topics), Coordinator::close);
         Sockets sockets = parts.add(new Sockets(), Sockets::close);
         this.listeners = sockets.bind(setup.listeners());
         this.apis =
@@ -222,6 +226,24 @@ public final class KafkaPort implements AutoCloseable {
     /// The [UsersFile#checksum] of the users file in effect; empty without one.
     public Optional<Long> usersChecksum() {
         return logins.flatMap(all -> all.users().current()).map(UsersFile::checksum);
+    }
+
+    /// The used fraction of each limit that the port's clients share, by its name.
+    public Map<String, Double> usage() {
+        Map<String, Double> all = new HashMap<>();
+        all.put("kafka_connections", slots.usage());
+        all.put("fetch_sessions", apis.sessionUsage());
+        try {
+            all.putAll(coordinator.with(GroupRoom::usage));
+        } catch (NotCoordinatorException _) {
+            // another node measures the groups
+        }
+        return all;
+    }
+
+    /// How many log-ins have failed since the port's start.
+    public long failedLogins() {
+        return logins.map(Logins::failures).orElse(0L);
     }
 
     /// The address of the first listener, with the actual port if 0 was requested.

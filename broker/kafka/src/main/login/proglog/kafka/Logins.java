@@ -106,6 +106,10 @@ final class Logins {
         return users.accounts().isPresent();
     }
 
+    long failures() {
+        return failed.sum();
+    }
+
     Users users() {
         return users;
     }

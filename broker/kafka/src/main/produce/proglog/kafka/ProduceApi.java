@@ -48,7 +48,7 @@ final class ProduceApi {
             Collections.synchronizedMap(new WeakHashMap<>());
 
     ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses) {
-        this(topics, requests, responses, Limits.PRODUCERS_BYTES);
+        this(topics, requests, responses, ReplicaRoom.MAX_BYTES);
     }
 
     ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses, long producersBytes) {

@@ -62,9 +62,6 @@ final class Limits {
     /// Each for requests, their records, and responses, on all connections.
     static final long BUDGET_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 10, 64L << 20);
 
-    /// In which the replicas on a node remember idempotent producers.
-    static final long PRODUCERS_BYTES = Runtime.getRuntime().maxMemory() / 8;
-
     /// Of the members of all consumer groups, for a newcomer: [GroupRoom] gives others more.
     static final long GROUPS_BYTES = 16 << 20;
 

@@ -10,6 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.consensus.Share;
 import proglog.kafka.GroupRoom.Claim;
 import proglog.named.GroupStore;
 import proglog.named.ScriptedGroups;
@@ -57,6 +58,7 @@ final class GroupRoomTest {
     @Test
     void aProgramThatMakesUpNamesIsTheOnlyOneToBeRejectedUntilItsGroupsGo() {
         assertThat(flood(1, i -> "job-" + i, Claim.NEW)).isEqualTo(15);
+        assertThat(store.usage(64 << 20, new Share(4), new Share(2))).isBetween(0.9, 1.0);
         assertThat(flood(1, i -> "other-job-" + i, Claim.NEW)).isEqualTo(12);
 
         assertThat(commit(1, "billing", Claim.NEW_WITHOUT_MEMBERS)).isTrue();

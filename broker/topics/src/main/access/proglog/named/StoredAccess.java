@@ -329,7 +329,7 @@ public final class StoredAccess {
     }
 
     // The settings of groups have a limit of their own.
-    private static int bytes(Registry registry) {
+    static int bytes(Registry registry) {
         return registry.toBuilder().clearGroups().build().getSerializedSize();
     }
 }

@@ -97,8 +97,8 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
                                 remedy(absent)));
     }
 
-    // The nodes whose replicas are not in sync, unless others stand in for them.
-    private List<String> absent() {
+    /// The nodes whose replicas are not in sync, unless others stand in for them.
+    List<String> absent() {
         List<String> inSync = replicas.inSync();
         return replicas.missing() == 0
                 ? List.of()

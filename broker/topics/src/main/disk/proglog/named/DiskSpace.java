@@ -80,6 +80,11 @@ final class DiskSpace {
         return Math.clamp(surplus(), 0, PLENTY_BYTES);
     }
 
+    /// The same without that bound.
+    long left() {
+        return Math.max(0, usable.getAsLong() - (isKept ? margin + RESERVE_BYTES - reserved : 0));
+    }
+
     /// The bytes that a rebalance may add. It leaves room for appends: a tenth of the disk, up to a
     /// GiB.
     long spare() {

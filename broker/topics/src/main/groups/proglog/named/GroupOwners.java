@@ -46,6 +46,14 @@ final class GroupOwners {
         return byFamily.getOrDefault(family(owner, name), 0L);
     }
 
+    long largestOwner() {
+        return byOwner.values().stream().reduce(0L, Math::max);
+    }
+
+    long largestFamily() {
+        return byFamily.values().stream().reduce(0L, Math::max);
+    }
+
     void clear() {
         byOwner.clear();
         byFamily.clear();

@@ -26,6 +26,7 @@ import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
+import proglog.consensus.Share;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
@@ -93,6 +94,13 @@ public final class GroupStore {
     /// The part of that for the groups whose names are of the same family as `name`.
     public long bytesOf(int committer, String name) {
         return state.owners.bytesOf(committer, name);
+    }
+
+    /// The used fraction of the fullest share of `limit`, among all committers and their families.
+    public double usage(long limit, Share ofCommitter, Share ofFamily) {
+        return Math.max(
+                ofCommitter.usage(state.owners.largestOwner(), limit, bytes()),
+                ofFamily.usage(state.owners.largestFamily(), limit, bytes()));
     }
 
     /// Replicates `change` as [Consensus#propose] does.

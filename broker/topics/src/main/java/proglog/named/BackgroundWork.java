@@ -16,7 +16,7 @@ record BackgroundWork(Routes routes, Topics topics, Parts parts) {
     private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
     private static final Duration THREAD_END = Duration.ofSeconds(1);
 
-    void start(ReplicatedLog defaultLog, PinnedSnapshots pinned) {
+    void start(ReplicatedLog defaultLog, PinnedSnapshots pinned, NodeWatch warnings) {
         ReplicaContext node = routes.node();
         Meter meter = node.telemetry().meter();
         parts.add(TransactionMetrics.show(meter, routes), BatchCallback::close);
@@ -29,6 +29,12 @@ record BackgroundWork(Routes routes, Topics topics, Parts parts) {
         repeat("logs-catalogue", CATCH_UP_PERIOD, () -> node.editor().catchUp(node.reports()));
         parts.add(PartitionMetrics.show(meter, routes, topics, defaultLog), BatchCallback::close);
         parts.add(node.agenda().show(meter), ObservableLongGauge::close);
+        var limits = new SharedLimits(routes, topics.transactionCalls(), defaultLog);
+        run("logs-warnings", () -> warnings.run(node, limits));
+        parts.add(
+                BackgroundThread.start("logs-cpu-wait", warnings.cpuWait()::run),
+                BackgroundThread::close);
+        new WarningMetrics(routes, warnings, parts).show();
     }
 
     private void run(String name, BackgroundThread.Work work) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import proglog.CommitLog;
@@ -50,6 +51,7 @@ public final class NamedLogs implements AutoCloseable {
     private final DiskAdmission admission = new DiskAdmission();
     private final Lanes lanes = new Lanes();
     private final Parts parts = new Parts();
+    private final NodeWatch watch = new NodeWatch();
     private final String zone;
     private final Duration replaceAfter;
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
@@ -147,6 +149,7 @@ public final class NamedLogs implements AutoCloseable {
                         backups::serve,
                         lanes,
                         new AtomicReference<>(""),
+                        new AtomicReference<>(Map.of()),
                         partition -> routes().groupPositions(partition),
                         agenda);
         Reconciler reconciler = parts.add(new Reconciler(node, replaceAfter), Reconciler::close);
@@ -161,7 +164,7 @@ public final class NamedLogs implements AutoCloseable {
         topics = Optional.of(all);
         nodes.serve(all.transactionCalls());
         nodes.serve(pinned);
-        new BackgroundWork(started, all, parts).start(defaultLog, pinned);
+        new BackgroundWork(started, all, parts).start(defaultLog, pinned, watch);
         ClusterAcl acl = ClusterAcl.of(rules);
         var changes = new TopicChanges(started, Optional.of(new Combiner<>()));
         return new LogsService(
@@ -218,6 +221,21 @@ public final class NamedLogs implements AutoCloseable {
     /// The nodes that differ from the others in those values, or are being emptied.
     public List<NodeNote> nodeNotes() {
         return routes().node().notes();
+    }
+
+    /// The warnings that the nodes have reported last: by node, a sentence for each kind.
+    public Map<String, Map<String, String>> warnings() {
+        return NodeWatch.reported(routes().node().reports());
+    }
+
+    /// Also warns of the limits that `usage` names, each with the fraction that is used.
+    public void watchLimits(Supplier<Map<String, Double>> usage) {
+        watch.addLimits(usage);
+    }
+
+    /// Also warns when the `total` of failed log-ins grows fast.
+    public void watchFailedLogins(LongSupplier total) {
+        watch.countFailedLogins(total);
     }
 
     /// The partitions as topics, for Kafka's port.

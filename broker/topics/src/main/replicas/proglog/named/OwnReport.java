@@ -129,6 +129,7 @@ final class OwnReport {
                         .putAllKnownFormats(node.reports().formats())
                         .setMaxCopies(node.maxReplicas())
                         .setZone(node.zone())
+                        .putAllWarnings(node.warnings().get())
                         .putAllKnownZones(node.reports().zones())
                         .setIsDraining(node.isDraining().get())
                         .setIsMarkedDraining(

@@ -34,6 +34,7 @@ import proglog.observability.Telemetry;
 /// @param backups serves the files of a replica to other nodes
 /// @param lanes limit how many steps the replicas take at once
 /// @param kafkaAddress where clients reach the node's Kafka port; empty without one
+/// @param warnings the node's sentences for its reports, by the labels of the warnings
 /// @param groupPositions the positions of consumer groups in a partition
 /// @param agenda the partitions that the reconciler has to look at
 record ReplicaContext(
@@ -52,6 +53,7 @@ record ReplicaContext(
         FileServices backups,
         Lanes lanes,
         AtomicReference<String> kafkaAddress,
+        AtomicReference<Map<String, String>> warnings,
         Function<LogState, Map<String, Long>> groupPositions,
         Agenda agenda) {
 

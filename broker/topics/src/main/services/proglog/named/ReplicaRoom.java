@@ -1,6 +1,7 @@
 package proglog.named;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,6 +25,9 @@ import proglog.named.v1.LogState;
 /// Before producers have to wait, their partition proposes an [Eviction]. Aborted records cannot be
 /// evicted, because they would then count as committed.
 public final class ReplicaRoom {
+
+    /// A node's memory for idempotent producers, and again for transactions.
+    public static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private static final Logger logger = LoggerFactory.getLogger(ReplicaRoom.class);
     private static final Share FULL = new Share(6);
@@ -77,6 +81,20 @@ public final class ReplicaRoom {
     private boolean exceeds(LogState partition, Usage usage, Share share) {
         long own = usage.byTopic().getOrDefault(topic(partition), 0L);
         return own > share.of(maxBytes, usage.all() - own);
+    }
+
+    /// The fraction that each topic uses of its share for idempotent producers.
+    Map<String, Double> producerShares() {
+        return shares(producers.get());
+    }
+
+    /// The same for transactions.
+    Map<String, Double> transactionShares() {
+        return shares(transactions.get());
+    }
+
+    private Map<String, Double> shares(Usage usage) {
+        return Maps.transformValues(usage.byTopic(), own -> FULL.usage(own, maxBytes, usage.all()));
     }
 
     /// Why the leader `led` of `partition` takes no transactional batch; empty if it has room.

@@ -72,6 +72,7 @@ final class ScriptedNode {
                         NamedLogs.Backups.NONE::serve,
                         new Lanes(),
                         new AtomicReference<>(""),
+                        new AtomicReference<>(Map.of()),
                         _ -> Map.of(),
                         agenda);
     }

@@ -1,0 +1,57 @@
+package proglog.named;
+
+import java.util.ArrayList;
+import java.util.List;
+import proglog.consensus.ReplicatedLog;
+import proglog.named.Vitals.Usage;
+import proglog.named.v1.Registry;
+
+/// Measures the shared limits of `docs/limits.md` that this module enforces. Thread-safe.
+record SharedLimits(Routes routes, TransactionRoutes transactions, ReplicatedLog defaultLog) {
+
+    /// Some limits occur once for each of their holders.
+    List<Usage> measure() {
+        ReplicaContext node = routes.node();
+        Registry registry = node.registry().known();
+        List<Usage> all = new ArrayList<>();
+        all.add(new Usage("replicas", routes.reconciler().replicas().size(), node.maxReplicas()));
+        all.add(new Usage("group_settings", registry.getGroupsCount(), GroupEntries.MAX_GROUPS));
+        all.add(new Usage("users_and_rules", StoredAccess.bytes(registry), StoredAccess.MAX_BYTES));
+        transactions
+                .ledGroups()
+                .ifPresent(groups -> addCoordinator(all, groups.replicated().transactionalIds()));
+        addLog(all, "(default)", defaultLog);
+        routes.reconciler().replicas().stream()
+                .filter(replica -> replica.partition().leads())
+                .forEach(leader -> addPartition(all, leader));
+        ReplicaRoom room = new ReplicaRoom(routes, ReplicaRoom.MAX_BYTES);
+        room.producerShares()
+                .forEach((topic, used) -> all.add(new Usage("idempotent_producers", topic, used)));
+        room.transactionShares()
+                .forEach((topic, used) -> all.add(new Usage("aborted_records", topic, used)));
+        return all;
+    }
+
+    private static void addCoordinator(List<Usage> all, TransactionStore ids) {
+        all.add(new Usage("transactional_ids", ids.finishedBytes(), TransactionRoom.MAX_BYTES));
+        all.add(new Usage("open_transactions", ids.unfinishedBytes(), TransactionRoom.MAX_BYTES));
+    }
+
+    private static void addPartition(List<Usage> all, Replica leader) {
+        String topic = PartitionNames.topic(leader.state().getName());
+        double bytes = (double) leader.partition().producerBytes(System.currentTimeMillis());
+        double ranges = leader.partition().transactions().ranges();
+        all.add(
+                new Usage(
+                        "idempotent_producers",
+                        topic,
+                        bytes / Sequences.BYTES_OF_A_BATCH / Sequences.MAX_BATCHES));
+        all.add(new Usage("aborted_records", topic, ranges / PartitionTransactions.MAX_RANGES));
+        addLog(all, topic, leader.log());
+    }
+
+    private static void addLog(List<Usage> all, String topic, ReplicatedLog log) {
+        all.add(new Usage("positions", topic, log.positions().usage()));
+        all.add(new Usage("producers", topic, log.producerUsage()));
+    }
+}
