@@ -128,7 +128,7 @@ public final class Console implements AutoCloseable {
         data.put("logs", _ -> PartitionRoutes.none());
         data.put("topics", _ -> TopicRoutes.none());
         data.put("groups", _ -> GroupRoutes.none());
-        data.put("notes", _ -> NodeNotesRoute.of(List.of()));
+        data.put("notes", _ -> NodeNotesRoute.of(List.of(), Map.of()));
         new ConsoleRoutes(view, PageFiles.load(consoles), data, new AppendRoute(records)::append)
                 .addTo(admin, new RequestGuard(consoles));
     }
@@ -139,7 +139,9 @@ public final class Console implements AutoCloseable {
         new PartitionRoutes(logs, rules, permits).addTo(admin, guard);
         new TopicRoutes(logs, rules, permits).addTo(admin, guard);
         new GroupRoutes(logs, rules).addTo(admin, guard);
-        admin.route("/console/notes", guard.before(_ -> NodeNotesRoute.of(logs.nodeNotes())));
+        admin.route(
+                "/console/notes",
+                guard.before(_ -> NodeNotesRoute.of(logs.nodeNotes(), logs.warnings())));
     }
 
     /// Stops polling and ends all event streams. Closing again does nothing.

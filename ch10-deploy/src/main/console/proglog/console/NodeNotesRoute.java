@@ -1,11 +1,12 @@
 package proglog.console;
 
 import java.util.List;
+import java.util.Map;
 import proglog.http.Response;
 import proglog.logs.v1.NodeNote;
 
 /// `/console/notes`: the nodes that differ from the others, are being emptied, or have a listener
-/// without TLS. It needs no majority.
+/// without TLS, and the warnings of all nodes. It needs no majority.
 final class NodeNotesRoute {
 
     private NodeNotesRoute() {}
@@ -16,10 +17,11 @@ final class NodeNotesRoute {
             boolean isDraining,
             List<String> unencryptedListeners) {}
 
-    private record Notes(List<Note> nodes) {}
+    private record Notes(List<Note> nodes, Map<String, Map<String, String>> warnings) {}
 
-    static Response of(List<NodeNote> notes) {
-        return ConsoleJson.response(new Notes(notes.stream().map(NodeNotesRoute::shown).toList()));
+    static Response of(List<NodeNote> notes, Map<String, Map<String, String>> warnings) {
+        return ConsoleJson.response(
+                new Notes(notes.stream().map(NodeNotesRoute::shown).toList(), warnings));
     }
 
     private static Note shown(NodeNote note) {

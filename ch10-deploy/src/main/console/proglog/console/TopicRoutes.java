@@ -42,6 +42,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             ReplicaCensus replicas,
             boolean groupsLackReplica,
             List<TopicList.Risk> risks,
+            List<OldTransaction> oldTransactions,
             boolean areSupported) {}
 
     private record Described(
@@ -79,6 +80,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                         ReplicaCensus.of(topics.partitions()),
                         topics.groupsLackReplica(),
                         topics.risks(),
+                        OldTransaction.in(topics.partitions().values(), System.currentTimeMillis()),
                         areSupported));
     }
 

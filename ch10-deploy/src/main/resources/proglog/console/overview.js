@@ -1,15 +1,17 @@
 // The first page: the cluster's health and rates, its busiest topics, lagging groups and missing replicas.
 // The nodes come with the console's events. The topics and groups are requested while the page is visible.
-import { $, cluster, isAlmostFull, make, size, text, whole } from './page.js';
+import { $, cluster, make, size, text, whole } from './page.js';
 import { amount, badge, box, counted, element, link, poll, riskText, sum, terms, update, url, warnings } from './view.js';
 import { grid, numbers } from './table.js';
 import { NO_TOPICS, TOPIC_COLUMNS, measure } from './topics.js';
 import { GROUP_COLUMNS } from './groups.js';
+import { oldText } from './transactions.js';
 
 /** @typedef {import('./topics.js').Topic} Topic */
 /** @typedef {{name: string, isReached: boolean, hasVote: boolean, status?: any}} ClusterNode */
 /** @typedef {import('./view.js').Result} Result */
 /** @typedef {{node: string, differences: string[], isDraining: boolean, unencryptedListeners?: string[]}} Note */
+/** @typedef {{name: string, kind: string, words: string}} NodeWarning */
 /** @typedef {['good' | 'warn' | 'bad', string]} Finding */
 
 const ROWS = 5; // of topics, and of groups
@@ -17,6 +19,16 @@ const WARNINGS = 10;
 const MIN_GROUPS_PAUSE = 5000; // milliseconds
 const MAX_GROUPS_PAUSE = 30000;
 const CATCH_UP = 10000; // milliseconds after which a replica that lacks a record is out of sync
+
+/** The tone of each warning that a node reports, and its words for one node and for several. @type {Record<string, ['warn' | 'bad', string, string]>} */
+const KINDS = {
+  disk_full: ['bad', 'has a full disk', 'have a full disk'],
+  disk_filling: ['warn', 'is running out of disk space', 'are running out of disk space'],
+  limit_near: ['warn', 'is near a limit', 'are near a limit'],
+  overloaded: ['warn', 'is overloaded', 'are overloaded'],
+  failed_logins: ['warn', 'rejects many log-ins', 'reject many log-ins'],
+  zone_missing: ['warn', 'has no zone', 'have no zone'],
+};
 
 /** @type {(node: ClusterNode) => boolean} */
 const works = (node) => node.isReached && node.status.role !== 'failed';
@@ -27,13 +39,13 @@ const clause = (count, noun, singular, plural) => `${counted(count, noun)} ${cou
 /** Names a single node, and counts several. @type {(nodes: {name: string}[], singular: string, plural: string) => string} */
 const ofNodes = (nodes, singular, plural) => (nodes.length === 1 ? `${nodes[0].name} ${singular}` : `${nodes.length} nodes ${plural}`);
 
-/** What is wrong with the cluster, the worst first. @type {(topics: Result, groups: Result, behind: ClusterNode[], notes: Note[]) => Finding[]} */
-function findings(topics, groups, behind, notes) {
+/** What is wrong with the cluster, the worst first. @type {(topics: Result, groups: Result, behind: ClusterNode[], notes: Note[], warned: NodeWarning[]) => Finding[]} */
+function findings(topics, groups, behind, notes, warned) {
   if (cluster.isLost) return [['bad', 'No connection to the cluster']];
   const voters = cluster.nodes.filter((node) => node.hasVote);
   const hasMajority = 2 * voters.filter(works).length > voters.length;
   const down = cluster.nodes.filter((node) => !works(node));
-  const full = cluster.nodes.filter((node) => works(node) && isAlmostFull(node.status.disk));
+  const old = topics.data?.oldTransactions?.length;
   const leaderless = sum(topics.data?.topics ?? [], 'leaderless');
   const lacking = sum(topics.data?.topics ?? [], 'underReplicated');
   const atRisk = new Set(topics.data?.risks?.flatMap((one) => one.partitions)).size - lacking - Number(topics.data?.groupsLackReplica ?? false);
@@ -46,12 +58,16 @@ function findings(topics, groups, behind, notes) {
     lacking && ['warn', `${clause(lacking, 'partition', 'lacks', 'lack')} a replica`],
     atRisk > 0 && ['warn', `${clause(atRisk, 'partition', 'is', 'are')} at risk`],
     differing.length && ['warn', ofNodes(differing, 'differs from the other nodes', 'differ from the others')],
-    full.length && ['warn', ofNodes(full, 'has little free disk space', 'have little free disk space')],
+    old && ['warn', `${clause(old, 'transaction', 'holds', 'hold')} consumers back`],
+    ...Object.entries(KINDS).map(([kind, [tone, singular, plural]]) => {
+      const nodes = warned.filter((one) => one.kind === kind);
+      return nodes.length && [tone, ofNodes(nodes, singular, plural)];
+    }),
     behind.length && ['warn', ofNodes(behind, 'lags in the default log', 'lag in the default log')],
     topics.data?.groupsLackReplica && !down.length && ['warn', "The groups' offsets lack a replica"],
     topics.data?.isStale && ['warn', 'The list of topics may be out of date'],
     (topics.failure || groups.failure) && ['warn', `The ${topics.failure ? 'topics' : 'groups'} cannot be read`],
-  ].filter(Boolean);
+  ].filter(Boolean).sort(([a], [b]) => Number(b === 'bad') - Number(a === 'bad'));
 }
 
 /** The default log as a topic of one partition, by the node that has most of it. @type {(behind: ClusterNode[]) => Topic} */
@@ -138,6 +154,8 @@ export function overview({ root, signal }) {
   const knownGroups = () => (topics.failure ? topics : groups);
   /** @type {Note[]} */
   let notes = [];
+  /** @type {NodeWarning[]} */
+  let warned = [];
   let busiest = [];
   let defaultRate = -1;
   const ends = []; // of the default log: the first is the newest that every node should have reached
@@ -198,7 +216,12 @@ export function overview({ root, signal }) {
 
   /** @returns {void} */
   function drawWarnings() {
-    const all = [...notes.flatMap((one) => one.differences).map((words) => `${words}.`), ...(topics.data?.risks ?? []).map(riskText)];
+    const all = [
+      ...warned.map(({ name, words }) => `${name} ${words}.`),
+      ...notes.flatMap((one) => one.differences).map((words) => `${words}.`),
+      ...(topics.data?.risks ?? []).map(riskText),
+      ...(topics.data?.oldTransactions ?? []).map(oldText),
+    ];
     warn(cluster.isLost ? [] : all.length > WARNINGS ? [...all.slice(0, WARNINGS), `and ${whole.format(all.length - WARNINGS)} more`] : all);
   }
 
@@ -214,7 +237,7 @@ export function overview({ root, signal }) {
   function draw() {
     if (!cluster) return;
     const behind = lagging();
-    drawHealth(findings(topics, groups, behind, notes));
+    drawHealth(findings(topics, groups, behind, notes, warned));
     drawWarnings();
     drawTopics(behind);
     drawGroups();
@@ -239,6 +262,7 @@ export function overview({ root, signal }) {
   /** @param {Result} result */
   function showNotes(result) {
     notes = result.data?.nodes ?? []; // a node of an earlier version has none
+    warned = Object.entries(result.data?.warnings ?? {}).flatMap(([name, own]) => Object.entries(own).map(([kind, words]) => ({ name, kind, words })));
     draw();
   }
 

@@ -66,7 +66,7 @@ export function bytes(count) {
 export const size = (count) => bytes(count).join(' ');
 
 /** @type {(disk: {free: number, total: number}) => boolean} */
-export const isAlmostFull = (disk) => disk.free < disk.total / 20;
+export const isAlmostFull = (disk) => disk.free < disk.total / 10;
 
 // The response to a request; an Error with a sentence for people if it fails.
 export async function ask(path, options) {

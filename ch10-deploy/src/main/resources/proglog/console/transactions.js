@@ -1,7 +1,7 @@
 // What the page says about Kafka's transactions.
 
 import { dayAndClock, whole } from './page.js';
-import { badge } from './view.js';
+import { badge, riskText } from './view.js';
 
 /** @typedef {{id: string, since: number, lastStable: number}} Holding */
 
@@ -19,13 +19,19 @@ export function mark({ outcome }) {
   return [Object.assign(badge(outcome === 'unknown' ? 'outcome unknown' : outcome, tone), { title }), ' '];
 }
 
+/** @type {(id: string) => string} */
+const which = (id) => (id ? `the transaction of "${id}"` : 'a transaction whose id you may not see');
+
 /** A sentence for each of the partitions that are held back longest. @type {(partitions: {heldBy?: Holding}[]) => string[]} */
 export function heldBack(partitions) {
   const all = partitions.flatMap(({ heldBy }, number) => (heldBy ? [{ ...heldBy, number }] : [])).sort((a, b) => a.since - b.since);
   const lines = all.slice(0, NOTICES).map(({ id, since, lastStable, number }) => {
-    const which = id ? `the transaction of "${id}"` : 'a transaction whose id you may not see';
-    return `Partition ${number}: ${which}, open since ${dayAndClock(since)}, holds the last stable offset at ${whole.format(lastStable)}.`;
+    return `Partition ${number}: ${which(id)}, open since ${dayAndClock(since)}, holds the last stable offset at ${whole.format(lastStable)}.`;
   });
   if (all.length > NOTICES) lines.push(`Transactions hold back ${whole.format(all.length)} partitions in all.`);
   return lines;
 }
+
+/** The overview's sentence about a transaction that has been open for long. @type {(old: {id: string, since: number, partitions: string[]}) => string} */
+export const oldText = ({ id, since, partitions }) =>
+  riskText({ partitions, text: `${which(id)}, open since ${dayAndClock(since)}, stalls consumers with read_committed; restart its producer, or abort it with kafka-transactions` });

@@ -33,6 +33,7 @@ final class DifferingNodeTest {
             Path acl = acl(agents, "new", folder, supplied);
             DurableFiles.replace(acl(agents, "old", folder, policy).resolve(UsersFile.NAME), users);
             agents.settings("new").put(Setting.RETAIN_AGE, "1h");
+            agents.settings("old").put(Setting.ZONE, "east");
             agents.start("old");
             agents.start("new");
 
@@ -54,6 +55,9 @@ final class DifferingNodeTest {
                 assertThat(differences(root).getFirst())
                         .startsWith("retain-age is 1h on new, but 0s on old");
             }
+            Background.until(
+                    () -> agents.admin("old", "/console/notes").body().contains("zone_missing"));
+            assertThat(agents.admin("old", "/metrics").body()).contains("\"zone_missing\"} 0.0");
         }
     }
 
