@@ -23,7 +23,7 @@ tests:
               description: >-
                 Prometheus could not scrape the node for a minute. If the process has exited, the server log says why,
                 and `proglog log verify <data>` checks its files. If it is running, check the network between the node
-                and Prometheus.
+                and Prometheus. While two nodes are down, the partitions that they share accept no appends.
 
   - name: a check that fails for a minute (a restart), and one that fails for three
     interval: 1m
@@ -38,10 +38,10 @@ tests:
       - eval_time: 6m
         alertname: ProglogNotReady
         exp_alerts:
-          - exp_labels: {severity: critical, job: proglog, instance: a, proglog_check: log}
+          - exp_labels: {severity: critical, job: proglog, instance: a}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglognotready
-              summary: 'the health check log of a fails'
+              summary: 'a is not ready, by these checks: log'
               description: >-
                 The process is running, but should get no requests. `curl http://a/health/ready` shows the problem.
 
@@ -133,15 +133,15 @@ tests:
       - series: 'proglog_logs_transaction_age_seconds{job="proglog", instance="a", proglog_log="orders"}'
         values: '0+60x30'
     alert_rule_test:
-      - eval_time: 14m
+      - eval_time: 9m
         alertname: ProglogTransactionOpen
-      - eval_time: 17m
+      - eval_time: 11m
         alertname: ProglogTransactionOpen
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, proglog_log: orders}
+          - exp_labels: {severity: warning, job: proglog}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogtransactionopen
-              summary: 'a transaction has been open in orders for more than 15 minutes'
+              summary: 'partitions that a transaction has held back for ten minutes: 1, such as orders'
               description: >-
                 Consumers with read_committed wait for its end. `proglog topic describe` names it.
 
@@ -197,7 +197,7 @@ tests:
         values: '0x20'
       - series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders", proglog_consumer="idle"}'
         values: '7x20'
-      - series: 'proglog_logs_has_leader{job="proglog", instance="a", proglog_log="orders"}'
+      - series: 'proglog_logs_has_leader{job="proglog", instance="a", proglog_log="clicks"}'
         values: '1 0 1 0x17'
       - series: 'proglog_logs_copies_missing{job="proglog", instance="a", proglog_log="orders"}'
         values: '1x20'
@@ -205,10 +205,10 @@ tests:
       - eval_time: 12m
         alertname: ProglogConsumerStuck
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: orders, proglog_consumer: billing}
+          - exp_labels: {severity: warning, job: proglog, proglog_consumer: billing}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogconsumerstuck
-              summary: 'billing does not advance in orders on a'
+              summary: 'partitions in which billing does not advance: 1, such as orders'
               description: >-
                 This consumer lags and has committed no new offset. Check its application. If the consumer is
                 permanently gone, delete its position with `proglog positions --delete`, or a group with Kafka's tools.
@@ -217,22 +217,23 @@ tests:
       - eval_time: 6m
         alertname: ProglogLogWithoutLeader
         exp_alerts:
-          - exp_labels: {severity: critical, job: proglog, instance: a, proglog_log: orders}
+          - exp_labels: {severity: critical, job: proglog}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#progloglogwithoutleader
-              summary: 'a knows no leader of orders'
+              summary: 'partitions without a leader: 1, such as clicks'
               description: >-
-                The log accepts no appends. `proglog log describe` shows which of its replicas are down.
+                They accept no appends. `proglog topic describe --unavailable-partitions` lists them, and `proglog log
+                describe` shows which replicas of one are down.
       - eval_time: 16m
         alertname: ProglogCopyMissing
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: orders}
+          - exp_labels: {severity: warning, job: proglog}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogcopymissing
-              summary: 'a is missing a replica of orders'
+              summary: 'replicas that are not in sync: 1'
               description: >-
-                One more failure makes the log unavailable. Start the node with that replica, or move the replica with
-                `proglog log move`.
+                One more failure can stop their partitions, which `proglog topic describe --under-replicated-partitions`
+                lists. Start the node, or move its replicas with `proglog rebalance --without`.
 
   - name: nodes that differ, and partitions at risk
     interval: 1m
@@ -259,46 +260,39 @@ tests:
       - eval_time: 11m
         alertname: ProglogNodeDiffers
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_node: node-3, proglog_config: users file}
+          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_node: node-3}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglognodediffers
-              summary: 'the users file of node-3 (a) differs from that of the other nodes'
+              summary: 'node-3 (a) differs from the other nodes in: users file'
               description: >-
-                What a client may do or gets depends on the node that it reaches. `proglog servers` shows the difference.
-                Give all nodes the same file or setting.
+                What a client may do or gets depends on the node that it reaches. `proglog servers` shows the
+                difference. Give all nodes the same file or setting.
       - eval_time: 14m
         alertname: ProglogPartitionAtRisk
       - eval_time: 16m
         alertname: ProglogPartitionAtRisk
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'orders', proglog_reason: node_left}
+          - exp_labels: {severity: warning, job: proglog, proglog_reason: few_replicas}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
-              summary: 'a finds that orders tolerates too few failures'
+              summary: 'partitions that tolerate too few failures: 1, such as orders:1'
               description: >-
-                A replica is on a node that has left the cluster: move it with `proglog log move`.
-                `proglog log describe orders` has the details.
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'orders:1', proglog_reason: few_replicas}
+                They have fewer replicas than the cluster could hold: start all nodes, or raise max-log-copies. `proglog
+                topic list` has the details.
+          - exp_labels: {severity: warning, job: proglog, proglog_reason: few_zones}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
-              summary: 'a finds that orders:1 tolerates too few failures'
-              description: >-
-                The partition has fewer replicas than the cluster could hold: start all nodes, or raise max-log-copies.
-                `proglog log describe orders:1` has the details.
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'kafka:groups', proglog_reason: few_zones}
-            exp_annotations:
-              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
-              summary: 'a finds that kafka:groups tolerates too few failures'
+              summary: 'partitions that tolerate too few failures: 1, such as kafka:groups'
               description: >-
                 One zone has a majority of the replicas, although another zone has none: run `proglog rebalance`.
-                `proglog log describe kafka:groups` has the details.
-          - exp_labels: {severity: warning, job: proglog, instance: a, proglog_log: 'clicks', proglog_reason: two_zones}
+                `proglog topic list` has the details.
+          - exp_labels: {severity: warning, job: proglog, proglog_reason: two_zones}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogpartitionatrisk
-              summary: 'a finds that clicks tolerates too few failures'
+              summary: 'partitions that tolerate too few failures: 1, such as clicks'
               description: >-
                 One of only two zones has a majority of the replicas: add a node in a third zone, and rebalance.
-                `proglog log describe clicks` has the details.
+                `proglog topic list` has the details.
 
   - name: trouble that only named logs and Kafka's clients have
     interval: 1m
@@ -317,20 +311,20 @@ tests:
         values: '0+100x20'
       - series: 'proglog_logs_append_duration_seconds_bucket{job="proglog", instance="a", le="+Inf"}'
         values: '0+100x20'
-      - series: 'proglog_kafka_requests_total{job="proglog", instance="a", proglog_kafka_api="Produce"}'
+      - series: 'proglog_kafka_requests_total{job="proglog", instance="b", proglog_kafka_api="Produce"}'
         values: '0+1200x20'
-      - series: 'proglog_kafka_errors_total{job="proglog", instance="a", error_type="REQUEST_TIMED_OUT"}'
+      - series: 'proglog_kafka_errors_total{job="proglog", instance="b", error_type="REQUEST_TIMED_OUT"}'
         values: '0+120x20'
-      - series: 'proglog_kafka_errors_total{job="proglog", instance="a", error_type="TOPIC_AUTHORIZATION_FAILED"}'
+      - series: 'proglog_kafka_errors_total{job="proglog", instance="b", error_type="TOPIC_AUTHORIZATION_FAILED"}'
         values: '0+120x20'
     alert_rule_test:
       - eval_time: 20m
         alertname: ProglogAppendsFail
         exp_alerts:
-          - exp_labels: {severity: critical, job: proglog, instance: a, proglog_log: orders, error_type: unavailable}
+          - exp_labels: {severity: critical, job: proglog, instance: a}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogappendsfail
-              summary: 'appends to orders fail on a: unavailable'
+              summary: 'logs whose appends fail on a: 1, such as orders'
               description: >-
                 Appends have failed for five minutes. The server log says why. If the disk is full, free some space, and
                 appends work again. If a sync has failed, check the disk, then restart the server: until then it accepts
@@ -338,14 +332,14 @@ tests:
       - eval_time: 20m
         alertname: ProglogDamagedLog
         exp_alerts:
-          - exp_labels: {severity: critical, job: proglog, instance: a, proglog_log: orders}
+          - exp_labels: {severity: critical, job: proglog, instance: a}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogdamagedlog
-              summary: 'the log orders of a is corrupt'
+              summary: 'corrupt logs on a: 1, such as orders'
               description: >-
-                Since the server started, it could not read a record that had been synced. The server log names the
-                file and the position. Stop the server, copy the data directory, and run `proglog log verify` on the
-                copy. Check the kernel's log for disk errors.
+                Since the server started, it could not read a record that had been synced. The server log names the file
+                and the position. Stop the server, copy the data directory, and run `proglog log verify` on the copy.
+                Check the kernel's log for disk errors.
       - eval_time: 20m
         alertname: ProglogSlowAppend
         exp_alerts:
@@ -359,20 +353,20 @@ tests:
       - eval_time: 20m
         alertname: ProglogErrors
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, instance: a}
+          - exp_labels: {severity: warning, job: proglog, instance: b}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogerrors
-              summary: '10% of the calls to a fail'
+              summary: '10% of the calls to b fail'
               description: >-
                 Only the server's failures count, not invalid requests of clients. The panels "Calls by status" and
                 "Kafka errors" show the codes. The server log has a line for each failed gRPC call, with the trace id.
       - eval_time: 20m
         alertname: ProglogDenials
         exp_alerts:
-          - exp_labels: {severity: warning, job: proglog, instance: a}
+          - exp_labels: {severity: warning, job: proglog}
             exp_annotations:
               runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogdenials
-              summary: 'a denies 2 calls/s'
+              summary: '2 calls/s are denied on b'
               description: >-
-                A client lacks a permission, or a change of the ACL has locked out a client that worked before.
-                The audit log names the subject and the action.
+                A client lacks a permission, or a change of the ACL has locked out a client that worked before. The
+                audit log names the subject and the action.

@@ -21,7 +21,8 @@ final class RealPrometheusTest {
             List.of("ProglogSlowSync", "ProglogSlowAppend", "ProglogCollectsGarbage");
 
     // `AdminPortContentTest` looks for these series on a node.
-    private static final String OF_CHAPTER_10 = ".*proglog_(logs|consumer|kafka|raft)_.*";
+    private static final String OF_CHAPTER_10 =
+            ".*(ALERTS|proglog_(logs|consumer|kafka|raft|node|background)_).*";
 
     @TempDir private Path folder;
 

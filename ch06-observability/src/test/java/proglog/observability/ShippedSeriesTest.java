@@ -27,6 +27,13 @@ final class ShippedSeriesTest {
             Set.of(
                     "job",
                     "instance",
+                    "namespace",
+                    "alertname",
+                    "alertstate",
+                    "proglog_node",
+                    "proglog_warning",
+                    "proglog_limit",
+                    "proglog_producer",
                     "proglog_files",
                     "proglog_config",
                     "proglog_reason",
@@ -39,7 +46,7 @@ final class ShippedSeriesTest {
 
     /// The same of series. `AdminPortContentTest` looks for those of a node.
     private static final String OTHER_SERIES =
-            "up|proglog_(files|config|certificate|logs|consumer|kafka|raft)_.*";
+            "up|ALERTS|proglog_(node|background|files|config|certificate|logs|consumer|kafka|raft)_.*";
 
     @TempDir private static Path folder;
     private static ObservedTraffic traffic;

@@ -23,8 +23,7 @@ final class ShippedTest {
                 .allSatisfy(alert -> {
                     assertThat(text(alert, "for")).matches("\\d+m");
                     assertThat(text(alert.path("labels"), "severity")).isIn("critical", "warning");
-                    assertThat(text(alert.path("annotations"), "summary"))
-                            .contains("{{ $labels.instance }}");
+                    assertThat(text(alert.path("annotations"), "summary")).contains("$labels.");
                     assertThat(text(alert.path("annotations"), "description"))
                             .hasSizeGreaterThan(60);
                 });
@@ -70,7 +69,9 @@ final class ShippedTest {
     @Test
     void everyQuerySelectsTheJob() {
         assertThat(Shipped.queries())
-                .filteredOn(query -> !query.promQl().startsWith("instance:"))
+                .filteredOn(query ->
+                        !PromQl.of(query.promQl()).series().stream()
+                                .allMatch(name -> name.contains(":")))
                 .allSatisfy(query -> assertThat(query.promQl()).contains("{job=\"proglog\""));
     }
 
@@ -84,7 +85,8 @@ final class ShippedTest {
     @Test
     @Tag("external")
     void alertsFireWhenTheyShould() throws IOException, InterruptedException {
-        assertAccepted(promtool("", "test", "rules", "proglog.rules.test.yml"));
+        assertAccepted(
+                promtool("", "test", "rules", "proglog.rules.test.yml", "proglog.causes.test.yml"));
     }
 
     @Test

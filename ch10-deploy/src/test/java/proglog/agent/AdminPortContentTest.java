@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +48,7 @@ final class AdminPortContentTest {
     private static final Path DASHBOARD =
             Path.of("..", "ch06-observability", "grafana", "proglog.json");
     private static final Pattern OF_NAMED_LOGS =
-            Pattern.compile("proglog_(logs|consumer|kafka)_[a-z_]+(?=\\{)");
+            Pattern.compile("proglog_(logs|consumer|kafka|node)_[a-z_]+(?=\\{)");
     private static final Pattern IN_A_RULE = Pattern.compile("([a-z_]+)\\{job=");
     private static final Pattern SERIES = Pattern.compile("([a-zA-Z_]\\w*)(?:\\{(.*)})? .*");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
@@ -119,6 +120,7 @@ final class AdminPortContentTest {
                         .results()
                         .map(found -> found.group(1))
                         .filter(name -> !name.equals("up")) // Prometheus' own
+                        .filter(name -> !name.endsWith("_holder")) // see AlertsTest
                         .distinct()
                         .toList();
 
@@ -156,6 +158,33 @@ final class AdminPortContentTest {
                         "proglog_logs_read_records_total{proglog_log=\"clicks\"} 2.0")
                 .anyMatch(line ->
                         line.matches("proglog_kafka_errors_total.*_AUTHORIZATION_FAILED.*"));
+    }
+
+    @Test
+    void measuresExactlyTheLimitsThatTheManualNames() throws IOException {
+        String table =
+                Files.readString(Path.of("../docs/limits.md"))
+                        .split("## What frees a limit|### Shares", -1)[1];
+        List<String> named =
+                table.lines()
+                        .filter(row -> row.startsWith("| "))
+                        .flatMap(row ->
+                                Pattern.compile("`(\\w+)`")
+                                        .matcher(row.split("\\|", -1)[2])
+                                        .results())
+                        .map(found -> found.group(1))
+                        .filter(name ->
+                                OS.LINUX.isCurrentOs()
+                                        || !name.matches("open_files|memory_mappings"))
+                        .toList();
+        String page = awaitPage("/metrics", "proglog_limit=\"all_groups\"");
+
+        assertThat(
+                        Pattern.compile("proglog_limit=\"(\\w+)")
+                                .matcher(page)
+                                .results()
+                                .map(found -> found.group(1)))
+                .containsExactlyInAnyOrderElementsOf(named);
     }
 
     @Test
