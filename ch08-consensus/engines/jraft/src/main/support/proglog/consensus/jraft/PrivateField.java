@@ -5,6 +5,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,13 +16,23 @@ import org.jspecify.annotations.Nullable;
 /// lacks the field, no group starts.
 record PrivateField(Object owner, Field field) {
 
+    // Each search copies all fields of a class, and a node opens thousands of groups.
+    private static final Map<Class<?>, Map<String, Field>> FOUND = new ConcurrentHashMap<>();
+
     /// The field `name` that `owner` has or inherits.
     static PrivateField of(Object owner, String name) {
+        return new PrivateField(
+                owner,
+                FOUND.computeIfAbsent(owner.getClass(), _ -> new ConcurrentHashMap<>())
+                        .computeIfAbsent(name, _ -> find(owner, name)));
+    }
+
+    private static Field find(Object owner, String name) {
         for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
                     field.setAccessible(true);
-                    return new PrivateField(owner, field);
+                    return field;
                 }
             }
         }
