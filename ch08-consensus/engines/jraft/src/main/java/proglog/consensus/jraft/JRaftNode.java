@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -125,8 +126,11 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         // An earlier process may have renamed the last snapshot without a sync. JRaft deletes the
         // older snapshots, so that rename must be durable.
         Path snapshots = JRaftOptions.snapshots(config.directory());
-        DurableFiles.createDirectories(snapshots);
-        DurableFiles.syncDirectory(snapshots);
+        if (Files.isDirectory(snapshots)) {
+            DurableFiles.syncDirectory(snapshots);
+        } else {
+            Files.createDirectory(snapshots); // opening the log syncs the names beside it
+        }
         RaftLog log =
                 RaftLog.open(
                         config.directory(),

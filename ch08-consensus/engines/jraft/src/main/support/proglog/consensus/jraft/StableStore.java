@@ -52,7 +52,9 @@ final class StableStore implements RaftMetaStorage {
     /// Fails with [proglog.CorruptLogException] if the file is corrupt: without it, the node could
     /// vote twice in a term.
     static StableStore open(Path directory) throws IOException {
-        DurableFiles.createDirectories(directory);
+        if (!Files.isDirectory(directory)) { // or else opening the log has synced its name
+            DurableFiles.createDirectories(directory);
+        }
         Path file = directory.resolve("vote");
         // An earlier process may have crashed after the rename, before it synced the directory.
         DurableFiles.syncDirectory(directory);
