@@ -30,7 +30,16 @@ final class GroupThreads {
     /// waited behind that would look like a stall.
     static final Executor RETENTION = new Workers("raft-retention", 2, Duration.ofMillis(25));
 
-    /// For what waits for the disk, such as a sync or a vote. Each task gets a thread at once.
+    /// For the appends of [JRaftGroups] to their logs. With a thread for each busy group, every
+    /// small batch would wake one and have a sync of its own. The entries of a group that waits
+    /// here share the next write. On a slow disk the writers count as blocked, and multiply.
+    static final Workers WRITERS =
+            Workers.eager(
+                    "raft-writer",
+                    Math.max(8, 4 * Runtime.getRuntime().availableProcessors()),
+                    Duration.ofMillis(20));
+
+    /// For whatever else waits for the disk, such as a vote. Each task gets a thread at once.
     static final Executor BLOCKING = new Callbacks("raft-io-", WORKERS);
 
     /// [#BLOCKING] for a group's client, which shuts its pool down when the group stops.

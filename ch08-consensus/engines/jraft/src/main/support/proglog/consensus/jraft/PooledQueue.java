@@ -13,7 +13,6 @@ import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -35,14 +34,14 @@ final class PooledQueue implements WaitStrategy {
     private final EventHandler<Object> handler;
     private final ExceptionHandler<Object> failures;
     private final Thread former;
-    private final Executor pool;
+    private final Workers pool;
     private final Runnable beforeTurn;
     // Above 0 while a turn is due or runs. The first turn is that of JRaft's thread.
     private final AtomicLong signals = new AtomicLong(1);
     private volatile boolean isStopped; // set once
 
     @SuppressWarnings("unchecked") // the handlers get only the events of their own queue
-    private PooledQueue(Object owner, String name, Executor pool, Runnable beforeTurn) {
+    private PooledQueue(Object owner, String name, Workers pool, Runnable beforeTurn) {
         this.disruptor = (Disruptor<?>) PrivateField.read(owner, name);
         Object processor =
                 PrivateField.read(
@@ -74,7 +73,7 @@ final class PooledQueue implements WaitStrategy {
                         new PooledQueue(
                                 PrivateField.read(node, "logManager"),
                                 "disruptor",
-                                GroupThreads.BLOCKING,
+                                GroupThreads.WRITERS,
                                 () -> {}),
                         new PooledQueue(
                                 applier,
@@ -127,7 +126,7 @@ final class PooledQueue implements WaitStrategy {
         }
     }
 
-    // Workers go on to other groups after each batch. Nobody waits for a thread of the disk.
+    // Workers go on to other groups after each batch.
     private void takeTurn() {
         while (!isStopped) {
             long seen = signals.get();
@@ -135,7 +134,7 @@ final class PooledQueue implements WaitStrategy {
             if (signals.addAndGet(-seen) == 0) {
                 return;
             }
-            if (pool instanceof Workers) {
+            if (!pool.mayGoOn()) {
                 pool.execute(this::takeTurn);
                 return;
             }

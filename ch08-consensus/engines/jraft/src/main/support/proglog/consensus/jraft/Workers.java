@@ -25,6 +25,7 @@ final class Workers implements Executor {
     private final ThreadFactory threads;
     private final int parallelism;
     private final long patienceNanos;
+    private final boolean isEager;
 
     // These four are guarded by this.
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
@@ -35,13 +36,27 @@ final class Workers implements Executor {
     /// @param parallelism how many threads work on a queue that has fallen behind
     /// @param patience after which a task counts as blocked
     Workers(String name, int parallelism, Duration patience) {
-        this(Thread.ofPlatform().daemon().name(name + "-", 0).factory(), parallelism, patience);
+        this(named(name), parallelism, patience);
     }
 
     Workers(ThreadFactory threads, int parallelism, Duration patience) {
+        this(threads, parallelism, patience, false);
+    }
+
+    private Workers(ThreadFactory threads, int parallelism, Duration patience, boolean isEager) {
+        this.isEager = isEager;
         this.threads = threads;
         this.parallelism = parallelism;
         this.patienceNanos = patience.toNanos();
+    }
+
+    /// A pool for tasks that always wait a little. Up to `parallelism` of them begin at once.
+    static Workers eager(String name, int parallelism, Duration patience) {
+        return new Workers(named(name), parallelism, patience, true);
+    }
+
+    private static ThreadFactory named(String name) {
+        return Thread.ofPlatform().daemon().name(name + "-", 0).factory();
     }
 
     @Override
@@ -67,8 +82,15 @@ final class Workers implements Executor {
         return awake.isEmpty();
     }
 
+    /// Whether a task with further work should go on with it. As a new task, that work would pass
+    /// no other task, and only wake another thread.
+    synchronized boolean mayGoOn() {
+        return isEager && queue.isEmpty();
+    }
+
     private boolean needsHelp(long now) {
-        int wanted = now - queue.element().sinceNanos() > BEHIND_NANOS ? parallelism : 1;
+        boolean isBehind = now - queue.element().sinceNanos() > BEHIND_NANOS;
+        int wanted = isEager || isBehind ? parallelism : 1;
         for (Worker worker : awake) {
             if (!worker.isBlocked(now) && --wanted == 0) {
                 return false;

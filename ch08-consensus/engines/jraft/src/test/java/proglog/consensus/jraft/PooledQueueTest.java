@@ -90,7 +90,7 @@ final class PooledQueueTest {
 
         Background.until(() -> threads.size() == 2);
         assertThat(threads.getLast()).isSameAs(threads.getFirst());
-        assertThat(threads.getLast().getName()).startsWith("raft-io-");
+        assertThat(threads.getLast().getName()).startsWith("raft-writer-");
     }
 
     @Test

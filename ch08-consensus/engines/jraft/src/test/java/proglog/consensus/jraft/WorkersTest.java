@@ -40,6 +40,25 @@ final class WorkersTest {
     }
 
     @Test
+    void anEagerPoolBeginsSoManyTasksAtOnceAndQueuesTheOthers() {
+        Workers workers = Workers.eager("test", 3, Duration.ofHours(1));
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            workers.execute(() -> {
+                threads.add(Thread.currentThread());
+                lock.join();
+            });
+        }
+
+        Background.until(() -> threads.size() == 3);
+        assertThat(workers.mayGoOn()).isFalse();
+        unlock();
+        Background.until(() -> threads.size() == 10);
+        assertThat(threads.stream().distinct()).hasSize(3);
+        assertThat(workers.mayGoOn()).isTrue();
+    }
+
+    @Test
     void blockedTasksHoldUpNoOtherTask() {
         Workers workers = new Workers("test", 1, Duration.ofMillis(1));
         for (int i = 0; i < 100; i++) {
