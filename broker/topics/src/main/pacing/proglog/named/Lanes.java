@@ -36,6 +36,11 @@ record Lanes(Lane files, Lane claims, Lane elections, Lane voters, Lane balance)
         balance.advance();
     }
 
+    /// Whether further replicas are about to be opened or elected.
+    boolean areStartingReplicas() {
+        return !files.isIdle() || !claims.isIdle() || !elections.isIdle();
+    }
+
     /// Whether the node has more urgent work than to move leaders.
     boolean areRecovering() {
         return files.isCrowded() || !elections.isIdle() || voters.isCrowded();

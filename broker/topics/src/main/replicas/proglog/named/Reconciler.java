@@ -32,8 +32,6 @@ final class Reconciler {
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final Duration ELECTION_PERIOD = Duration.ofMillis(50);
     private static final Duration ELECTIONS = Duration.ofSeconds(3);
-    private static final Duration PAUSE_PER_LEADERLESS = Duration.ofNanos(250_000);
-    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
     private static final Duration CLOSE = Duration.ofSeconds(5);
 
@@ -47,7 +45,8 @@ final class Reconciler {
     private boolean isClosed; // guarded by this
     // By its thread.
     private final Placed placed;
-    private final Passes passes = new Passes(MAX_PAUSE);
+    private final Passes passes = new Passes(Batching.MAX_PAUSE);
+    private final Batching batching;
     private final Set<Long> leaderless = new HashSet<>(); // or not open yet
     private final Set<Long> inLine = new HashSet<>(); // that wait for their turn as candidates
     private Deadline tick = Deadline.after(Duration.ZERO);
@@ -56,13 +55,13 @@ final class Reconciler {
     private List<ClusterNode> nodes = List.of();
     private CatalogueState all = CatalogueState.getDefaultInstance();
     private boolean hasSwept;
-    private boolean isNews; // whether other nodes should hear of this pass at once
 
     /// @param replaceAfter the setting of that name
     Reconciler(ReplicaContext node, Duration replaceAfter) {
         this.node = node;
         this.agenda = node.agenda();
         this.placed = new Placed(node.name());
+        this.batching = new Batching(node.lanes()::areStartingReplicas);
         this.report = new OwnReport(node, replicas);
         this.reassignments = new Reassignments(node, replaceAfter);
         this.registration = new Registration(node);
@@ -84,12 +83,11 @@ final class Reconciler {
             } catch (IOException | RuntimeException failure) {
                 BackgroundFailures.report("logs", failure);
                 agenda.addAll();
-                Thread.sleep(MAX_PAUSE);
+                Thread.sleep(Batching.MAX_PAUSE);
             }
-            // While many replicas change, their events share a pass and a report.
-            Duration pause =
-                    PAUSE_PER_LEADERLESS.multipliedBy(passes.areDone() ? leaderless.size() : 0);
-            Thread.sleep(pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE);
+            if (passes.areDone()) {
+                Thread.sleep(batching.pause(leaderless.size()));
+            }
             Deadline next = isElecting() ? electionTick : tick;
             var _ = agenda.await(Duration.ofNanos(passes.areDone() ? next.remainingNanos() : 0));
         }
@@ -118,14 +116,13 @@ final class Reconciler {
         Set<Long> ids = changes(due);
         ids.addAll(isTick ? agenda.awake() : isElectionTick ? inLine : Set.of());
 
-        isNews = false;
         int before = leaderless.size();
         passes.make(ids, this::isInUse, this::attempt, () -> agenda.done(due));
 
         if (leaderless.size() != before) {
             report.countLeaderless(leaderless.size());
         }
-        if (isNews) {
+        if (batching.takeNews(leaderless.size())) {
             node.reports().announce();
         }
         if (isTick || !BrokerIds.areStored(all.getRegistry()) || due.haveAllChanged()) {
@@ -143,7 +140,9 @@ final class Reconciler {
 
     private void attempt(long id) {
         try {
-            isNews |= look(id);
+            if (look(id)) {
+                batching.addNews(isInUse(id));
+            }
         } catch (RuntimeException failure) { // it must not keep the others waiting
             BackgroundFailures.report("logs", failure);
             agenda.awake().add(id);

@@ -243,8 +243,10 @@ final class VoterController {
                                 orphans.contains(name)
                                         || (term == 0 && reports.of(name).isPresent()))
                         .toList();
+        // The first election waits a turn for such a replica, which would reject all calls.
+        int skipped = inLine.size() > orphans.size() ? 1 : 0;
         return turns.takeTurn(
-                reports.replicas(partition).longestFirst(inLine).indexOf(node.name()),
+                skipped + reports.replicas(partition).longestFirst(inLine).indexOf(node.name()),
                 node.urgency(partition) == Urgency.IN_USE
                         ? Math.min(leaderless, FEW_ELECTIONS)
                         : leaderless,
