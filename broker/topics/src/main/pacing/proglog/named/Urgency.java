@@ -1,7 +1,5 @@
 package proglog.named;
 
-import java.util.Arrays;
-
 /// How soon a partition needs its next step, from the least urgent to the most.
 enum Urgency {
     /// No client is known to wait.
@@ -27,10 +25,11 @@ enum Urgency {
 
     /// The urgency that a replica has reported.
     static Urgency of(int reported) {
-        return Arrays.stream(values())
-                .filter(one -> one.reported == reported)
-                .findFirst()
-                .orElse(IN_USE);
+        return switch (reported) {
+            case 0 -> NONE;
+            case 1 -> ASKED;
+            default -> IN_USE;
+        };
     }
 
     Urgency atLeast(Urgency other) {

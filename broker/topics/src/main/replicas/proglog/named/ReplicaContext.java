@@ -76,14 +76,15 @@ record ReplicaContext(
 
     /// How soon clients need `partition`, as far as any of its replicas knows.
     Urgency urgency(LogState partition) {
+        Urgency urgency = agenda.urgency(partition.getId());
+        if (urgency == Urgency.IN_USE || partition.getName().equals(PartitionNames.GROUPS)) {
+            return Urgency.IN_USE;
+        }
         ReplicaSet replicas = reports.replicas(partition);
-        return partition.getCopiesList().stream()
-                .map(replica -> Urgency.of(replicas.report(replica.getNode()).getUrgency()))
-                .reduce(agenda.urgency(partition.getId()), Urgency::atLeast)
-                .atLeast(
-                        partition.getName().equals(PartitionNames.GROUPS)
-                                ? Urgency.IN_USE
-                                : Urgency.NONE);
+        for (CopyState replica : partition.getCopiesList()) {
+            urgency = urgency.atLeast(Urgency.of(replicas.report(replica.getNode()).getUrgency()));
+        }
+        return urgency;
     }
 
     RegistryEditor registry() {
