@@ -21,8 +21,11 @@ import proglog.named.v1.NodeReport;
 /// @param own the present state of that replica
 record Rest(ReplicaSet replicas, String node, CopyReport own) {
 
-    /// How long a partition stays awake after its last entry or election.
-    static final Duration IDLE = Duration.ofSeconds(5);
+    /// How long a partition stays awake after its last entry or election. One that was only created
+    /// or repaired has no client that would wake it again.
+    static Duration idle(Urgency urgency) {
+        return Duration.ofSeconds(urgency == Urgency.IN_USE ? 5 : 1);
+    }
 
     boolean isAllowed() {
         return own.getProblem().isEmpty()

@@ -66,7 +66,10 @@ final class ReplicaRest {
             node.agenda().raise(id, Urgency.IN_USE);
         }
         // Retention may find expired records until the member is quiescent, so that comes last.
-        if (!mayRest(partition) || !quiescence.quiesce(Rest.IDLE) || replica.mustTrim()) {
+        if (end != before
+                || !mayRest(partition)
+                || !quiescence.quiesce(Rest.idle(node.urgency(partition)))
+                || replica.mustTrim()) {
             wake();
             return false;
         }
