@@ -70,6 +70,7 @@ public final class ServeCommand extends SettingsCommand {
                 settings.given(Setting.NODE_NAME).text(),
                 agent.rpcAddress(),
                 Version.text());
+        HeapRelease.find().ifPresent(HeapRelease::start);
         var _ = agent.failure().thenAccept(why -> end.complete(Optional.of(why)));
         Optional<String> why = end.join();
         if (why.isPresent()) {

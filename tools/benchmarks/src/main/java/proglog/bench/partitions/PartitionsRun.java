@@ -105,8 +105,8 @@ final class PartitionsRun {
                                 Metric.P50_MANY,
                                 Metric.P99_MANY));
         long loadEnd = System.nanoTime();
-        phase("idle with all partitions", () -> idle(Metric.IDLE_CPU_MANY));
         phase("memory and files", () -> weigh(loadEnd));
+        phase("idle with all partitions", () -> idle(Metric.IDLE_CPU_MANY));
         phase("creating topics on the full cluster", () -> createMore(Metric.CREATE_MANY));
         // Kafka gets these records too, so that both systems recover the same partitions.
         if (plan.wide() > 0
