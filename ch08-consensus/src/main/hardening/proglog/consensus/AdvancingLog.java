@@ -30,7 +30,10 @@ record AdvancingLog(CommitLog log, Standstill standstill) implements CommitLog {
         try {
             return log.read(offset, consistency, deadline);
         } catch (OffsetOutOfRangeException outside) {
-            standstill.requireNotMissing(offset);
+            // A majority has just confirmed that this node has all records.
+            if (!consistency.equals(Consistency.LINEARIZABLE)) {
+                standstill.requireNotMissing(offset);
+            }
             throw outside;
         }
     }

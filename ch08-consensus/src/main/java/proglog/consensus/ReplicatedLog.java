@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import proglog.Appender;
 import proglog.Batch;
@@ -58,6 +59,7 @@ public final class ReplicatedLog implements CommitLog {
     private final ReplicaReads reads;
     private final AppendRouter appends;
     private final Optional<LeaderAppender> pipelined; // if the engine keeps their order
+    private final OtherLogs others;
     private final Positions positions;
     private final RecentProducers producers;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -77,9 +79,8 @@ public final class ReplicatedLog implements CommitLog {
         this.readConsistency =
                 new ReadConsistency(consensus, machine::nextOffset, records, watch, config);
         this.forwarding = forwarding;
-        this.reads =
-                new ReplicaReads(
-                        records, this::otherLogs, new LogFailures(config.telemetry().meter()));
+        this.others = new OtherLogs(consensus, config.self(), forwarding::log);
+        this.reads = new ReplicaReads(records, others, new LogFailures(config.telemetry().meter()));
         this.appends = new AppendRouter(consensus, proposals, forwarding, watch, config);
         this.pipelined = keepsOrder ? Optional.of(proposals) : Optional.empty();
         this.producers = machine.recent();
@@ -133,13 +134,6 @@ public final class ReplicatedLog implements CommitLog {
 
     private static BindableService forwarded(LogService service, ForwardedTraces traces) {
         return () -> ServerInterceptors.intercept(service, new AcknowledgementTrailers(), traces);
-    }
-
-    private List<CommitLog> otherLogs() {
-        return consensus.nodes().stream()
-                .filter(node -> !node.name().equals(config.self().name()))
-                .map(forwarding::log)
-                .toList();
     }
 
     private void changed(Leadership now) {
@@ -229,7 +223,12 @@ public final class ReplicatedLog implements CommitLog {
     /// What a node serves to remote clients: `view`, which is this log or wraps it. While this node
     /// is stalled, the result is unavailable for the records that only other nodes have.
     public CommitLog forClients(CommitLog view) {
-        return new Standstill(records.mark(), this::otherLogs).guard(view);
+        return forClients(view, () -> false);
+    }
+
+    /// The same, but it asks no other node while the caller knows that this one `isCurrent`.
+    public CommitLog forClients(CommitLog view, BooleanSupplier isCurrent) {
+        return new Standstill(records.mark(), others.unless(isCurrent)).guard(view);
     }
 
     /// The used fraction of the room for recent producers. At 1, a new producer must wait.

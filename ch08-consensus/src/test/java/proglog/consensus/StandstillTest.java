@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 import proglog.Bytes;
 import proglog.CommitLog;
+import proglog.Consistency;
 import proglog.Deadline;
 import proglog.HighWaterMark;
 import proglog.InMemoryLog;
@@ -60,6 +61,8 @@ final class StandstillTest {
         assertThatThrownBy(() -> served.read(1)).isInstanceOf(LogUnavailableException.class);
         assertThatThrownBy(() -> served.offsetAt(Instant.MAX))
                 .isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> served.read(1, Consistency.LINEARIZABLE, Deadline.never()))
+                .isInstanceOf(OffsetOutOfRangeException.class);
         assertThatThrownBy(() -> served.read(2)).isInstanceOf(OffsetOutOfRangeException.class);
     }
 

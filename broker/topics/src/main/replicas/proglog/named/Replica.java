@@ -29,6 +29,7 @@ import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedLogConfig;
 import proglog.consensus.jraft.JRaftGroups;
+import proglog.consensus.jraft.Quiescence;
 import proglog.grpc.LogService;
 import proglog.grpc.Parts;
 import proglog.named.v1.CopyReport;
@@ -160,7 +161,10 @@ final class Replica implements AutoCloseable {
     }
 
     private void serve(Values values, PositionsService positions, PeerNetwork group) {
-        CommitLog records = log.forClients(new EnvelopedLog(partition, values));
+        // A quiescent replica has all that its leader reports, and wakes when that changes.
+        Quiescence quiescence = Quiescence.of(replicated().engine());
+        CommitLog records =
+                log.forClients(new EnvelopedLog(partition, values), quiescence::isQuiescent);
         CommitLog committed = new CommittedLog(records, partition);
         List<BindableService> services =
                 List.of(
