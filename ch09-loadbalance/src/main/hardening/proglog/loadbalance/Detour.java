@@ -26,10 +26,26 @@ final class Detour extends ClientStreamTracer.Factory {
     static final CallOptions.Key<Detour> OPTION = CallOptions.Key.create("proglog-detour");
     private static final Context.Key<Detour> CURRENT = Context.key("proglog-detour");
 
+    private final boolean prefersLeader;
     private final Set<Subchannel> avoided = ConcurrentHashMap.newKeySet();
     private final AtomicLong receivedBytes = new AtomicLong();
     private volatile Optional<Subchannel> server = Optional.empty(); // of the last call
     private volatile boolean hasOthers; // written with the server
+
+    Detour() {
+        this(false);
+    }
+
+    /// @param prefersLeader whether a read of a partition tries its leader first, and not last
+    Detour(boolean prefersLeader) {
+        this.prefersLeader = prefersLeader;
+    }
+
+    /// Whether the current call has a detour that prefers the leader.
+    static boolean prefersLeader() {
+        Detour detour = CURRENT.get();
+        return detour != null && detour.prefersLeader;
+    }
 
     /// Returns the result of `calls`, which take this detour.
     <T> T call(Supplier<T> calls) {

@@ -112,7 +112,10 @@ final class RetryingLog implements CommitLog {
         boolean isSeen = consistency instanceof Consistency.Local && offset < seenBefore;
         Consistency fresh = isSeen ? Consistency.atLeast(offset) : consistency;
         try {
-            LogRecord record = onAnyServer(deadline, until -> log.read(offset, fresh, until));
+            // A read past the end asks for the offsets. A follower would wake, and ask the leader.
+            Detour detour = new Detour(offset == NamedLog.PAST_END);
+            LogRecord record =
+                    onAnyServer(detour, deadline, until -> log.read(offset, fresh, until));
             seen.add(offset + 1);
             return record;
         } catch (OffsetOutOfRangeException outside) {
@@ -123,7 +126,8 @@ final class RetryingLog implements CommitLog {
     @Override
     public OffsetRange offsets() {
         long seenBefore = seen.next();
-        return withSeen(onAnyServer(Deadline.never(), until -> log.offsets()), seenBefore);
+        return withSeen(
+                onAnyServer(new Detour(), Deadline.never(), until -> log.offsets()), seenBefore);
     }
 
     // What other threads saw during the call is left out: it may be a part of a later batch.
@@ -135,12 +139,11 @@ final class RetryingLog implements CommitLog {
     /// The response of one server, which may be behind.
     @Override
     public long offsetAt(Instant time) {
-        return onAnyServer(Deadline.never(), until -> log.offsetAt(time));
+        return onAnyServer(new Detour(), Deadline.never(), until -> log.offsetAt(time));
     }
 
     // Each attempt goes to a server that has not failed yet. Corruption on all servers is final.
-    private <T> T onAnyServer(Deadline deadline, Function<Deadline, T> read) {
-        Detour detour = new Detour();
+    private <T> T onAnyServer(Detour detour, Deadline deadline, Function<Deadline, T> read) {
         return attempts.make(
                 deadline,
                 until -> {

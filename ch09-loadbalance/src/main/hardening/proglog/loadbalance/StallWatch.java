@@ -14,7 +14,7 @@ import proglog.grpc.LogReplacedException;
 /// the other servers in turn how far they are. For one thread only; it never waits.
 final class StallWatch {
 
-    /// The silence after which it asks, and the time between two questions.
+    /// The silence after which it asks.
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     /// The time that a server gets for a record which another one has.
@@ -22,6 +22,7 @@ final class StallWatch {
 
     private final CommitLog log;
     private final Detour stream;
+    private final Duration idle; // the time between two questions while no record comes
     private final Detour questions = new Detour();
     private Optional<CompletableFuture<Boolean>> question = Optional.empty();
     private Deadline due = Deadline.never(); // of the next question, or the end of the grace
@@ -31,7 +32,9 @@ final class StallWatch {
 
     /// @param log makes one attempt of each call
     /// @param stream the detour of the watched stream
-    StallWatch(CommitLog log, Detour stream) {
+    /// @param slack what an idle stream adds to the time between two questions
+    StallWatch(CommitLog log, Detour stream, Duration slack) {
+        this.idle = SILENCE.plus(slack);
         this.log = log;
         this.stream = stream;
     }
@@ -55,7 +58,7 @@ final class StallWatch {
             receivedBytes = stream.receivedBytes();
             question = Optional.empty();
             isBehind = false;
-            due = Deadline.after(SILENCE);
+            due = Deadline.after(receivedBytes > 0 ? SILENCE : idle);
         } else if (question.isPresent()) {
             question.filter(CompletableFuture::isDone).ifPresent(this::answered);
         } else if (due.hasPassed() && isBehind) {
@@ -71,7 +74,7 @@ final class StallWatch {
     private void answered(CompletableFuture<Boolean> answer) {
         question = Optional.empty();
         isBehind = Deadline.never().await(answer);
-        due = Deadline.after(isBehind ? Backoff.doubled(GRACE, stalls) : SILENCE);
+        due = Deadline.after(isBehind ? Backoff.doubled(GRACE, stalls) : idle);
     }
 
     private CompletableFuture<Boolean> ask(long offset, boolean wasRead) {

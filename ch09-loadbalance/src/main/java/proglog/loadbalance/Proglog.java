@@ -143,18 +143,18 @@ public final class Proglog implements AutoCloseable {
 
     /// A consumer that starts at `offset`; the caller closes it.
     public Consumer consumer(long offset) {
-        return consumer(offset, Optional.empty());
+        return consumer(offset, Optional.empty(), Duration.ZERO);
     }
 
     /// A consumer that starts at the offset that this name committed last, or at the first record
     /// of the log; the caller closes it.
     public Consumer consumer(String name) {
         long offset = positions.find(name).orElseGet(() -> log.offsets().first());
-        return consumer(offset, Optional.of(name));
+        return consumer(offset, Optional.of(name), Duration.ZERO);
     }
 
-    private Consumer consumer(long offset, Optional<String> name) {
-        ConsumerStreams streams = new ConsumerStreams(remote);
+    Consumer consumer(long offset, Optional<String> name, Duration slack) {
+        var streams = new ConsumerStreams(remote, ConsumerStreams.REFUSAL_PATIENCE, slack);
         return new Consumer(
                 new ResumingCursor(streams::open, attempts, offset),
                 streams::beforeStart,

@@ -24,7 +24,7 @@ import proglog.grpc.RemoteLog;
 final class ConsumerStreams {
 
     /// Certificates are replaced one file after the other, so a short rejection is no lasting one.
-    private static final Duration REFUSAL_PATIENCE = Duration.ofSeconds(10);
+    static final Duration REFUSAL_PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration LOOK_UP = Duration.ofSeconds(10);
     private static final Duration CHECK_PERIOD = Duration.ofMillis(500);
@@ -43,9 +43,14 @@ final class ConsumerStreams {
     }
 
     ConsumerStreams(RemoteLog log, Duration refusalPatience) {
+        this(log, refusalPatience, Duration.ZERO);
+    }
+
+    /// @param slack see [StallWatch]
+    ConsumerStreams(RemoteLog log, Duration refusalPatience, Duration slack) {
         this.log = log;
         this.refusalPatience = refusalPatience;
-        this.stalls = new StallWatch(log, detour);
+        this.stalls = new StallWatch(log, detour, slack);
     }
 
     /// A stream from `offset` on, which follows the last record of the stream before. Never blocks.

@@ -67,7 +67,7 @@ final class KnownPartitions {
         for (int partition = found.size(); all.containsKey(name(partition)); partition++) {
             added.add(all.get(name(partition)));
         }
-        found.addAll(FanOut.map(added, log -> view.apply(logs.open(log))));
+        found.addAll(FanOut.CALLS.map(added, log -> view.apply(logs.openListed(log))));
         return learn(found);
     }
 

@@ -11,9 +11,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
@@ -31,21 +35,51 @@ final class LogPlaces {
             CallOptions.Key.create("proglog-servers");
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration USUAL_PERIOD = Duration.ofSeconds(1); // between two questions
+    private static final int REQUESTS_PER_QUESTION = 8;
 
     private final ManagedChannel cluster;
     private final String name;
     private final long id;
     private final SeenOffsets seen = new SeenOffsets();
     private final AtomicLong askedAt = new AtomicLong(System.nanoTime());
+    private final AtomicInteger requests = new AtomicInteger(); // since the last question
     private final AtomicInteger turn = new AtomicInteger();
     private volatile GetServersResponse known =
             GetServersResponse.getDefaultInstance(); // written under this
+
+    private volatile long listedEpoch; // of the leader that a list has named; written under this
 
     LogPlaces(ManagedChannel cluster, String name, long id, GetServersResponse first) {
         this.cluster = cluster;
         this.name = name;
         this.id = id;
         learn(first);
+    }
+
+    /// The servers of `log` by its description, which has no leader epoch. Empty unless the log is
+    /// healthy, and `addresses` has all its nodes.
+    static Optional<GetServersResponse> listed(LogInfo log, Map<String, String> addresses) {
+        GetServersResponse.Builder servers = GetServersResponse.newBuilder();
+        for (CopyInfo replica : log.getCopiesList()) {
+            String address = addresses.get(replica.getNode());
+            if (address == null
+                    || replica.getRole() != CopyInfo.Role.ROLE_VOTER
+                    || !replica.getProblem().isEmpty()) {
+                return Optional.empty();
+            }
+            servers.addServersBuilder()
+                    .setRpcAddr(address)
+                    .setIsLeader(replica.getNode().equals(log.getLeader()));
+        }
+        return Optional.of(servers.build()).filter(all -> leader(all).isPresent());
+    }
+
+    private static Optional<String> leader(GetServersResponse said) {
+        return said.getServersList().stream()
+                .filter(Server::getIsLeader)
+                .map(Server::getRpcAddr)
+                .findAny();
     }
 
     ManagedChannel cluster() {
@@ -65,9 +99,10 @@ final class LogPlaces {
         return seen;
     }
 
-    /// Grows with each new leader; 0 until one is known.
+    /// Grows with each new leader; 0 until one is known, and for the one that was [#listed].
     long leaderEpoch() {
-        return known.getLeaderEpoch();
+        long epoch = known.getLeaderEpoch();
+        return epoch == listedEpoch ? 0 : epoch;
     }
 
     /// The servers with a replica that are up: the leader first, or last. None until a leader is
@@ -81,9 +116,19 @@ final class LogPlaces {
 
     /// Takes what a server says, unless it names no leader or an earlier one.
     synchronized void learn(GetServersResponse said) {
-        if (said.getServersList().stream().anyMatch(Server::getIsLeader)
-                && said.getLeaderEpoch() >= known.getLeaderEpoch()) {
+        if (leader(said).isPresent() && said.getLeaderEpoch() >= known.getLeaderEpoch()) {
+            if (known.getLeaderEpoch() == 0 && leader(known).equals(leader(said))) {
+                listedEpoch = said.getLeaderEpoch();
+            }
             known = said;
+        }
+    }
+
+    /// Notes a request, and now and then asks where the log is. A question before each rare request
+    /// would double the calls of a client that uses many partitions.
+    void countRequest() {
+        if (requests.incrementAndGet() >= REQUESTS_PER_QUESTION) {
+            refresh(USUAL_PERIOD);
         }
     }
 
@@ -94,6 +139,7 @@ final class LogPlaces {
         if (now - before < period.toNanos() || !askedAt.compareAndSet(before, now)) {
             return;
         }
+        requests.set(0);
         List<String> addresses = new ArrayList<>(addresses(true));
         Collections.sort(addresses);
         Collections.rotate(addresses, turn.getAndIncrement());

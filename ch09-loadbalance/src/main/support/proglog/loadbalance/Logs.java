@@ -56,6 +56,7 @@ public final class Logs {
     private final LogCalls calls;
     private final Function<NamedChannel, Proglog> clients;
     private final Map<Long, NamedLog> opened = new ConcurrentHashMap<>(); // by id
+    private final Map<String, String> addresses = new ConcurrentHashMap<>(); // by node
 
     // They stay open while the program has them, so that their calls say what has happened.
     private final Set<NamedLog> deleted =
@@ -157,6 +158,18 @@ public final class Logs {
                         to(log.getName(), log.getId()),
                         LogsGrpc.getGetServersMethod(),
                         GetServersRequest.getDefaultInstance());
+        servers.getServersList().forEach(one -> addresses.put(one.getId(), one.getRpcAddr()));
+        return open(log, servers);
+    }
+
+    /// The same, but without a call if `log` says enough about its servers.
+    NamedLog openListed(LogInfo log) {
+        return LogPlaces.listed(log, addresses)
+                .map(servers -> open(log, servers))
+                .orElseGet(() -> open(log));
+    }
+
+    private NamedLog open(LogInfo log, GetServersResponse servers) {
         return opened.computeIfAbsent(
                 log.getId(),
                 id ->
@@ -351,11 +364,9 @@ public final class Logs {
     /// replicas free their disks soon after. Other partitions of its topic are not changed.
     public OffsetRange trim(String name, long offset) {
         var request = TrimLogRequest.newBuilder().setOffset(offset).build();
-        var left =
-                calls.change(
-                        to(name, describe(name).getId()),
-                        LogsGrpc.getTrimLogMethod(),
-                        () -> request);
+        // The id keeps a retry from deleting records of a later log of the same name.
+        long id = offset == 0 ? 0 : describe(name).getId();
+        var left = calls.change(to(name, id), LogsGrpc.getTrimLogMethod(), () -> request);
         return new OffsetRange(left.getFirst(), left.getNext());
     }
 

@@ -22,7 +22,6 @@ import proglog.logs.v1.LogsGrpc;
 /// asks which node leads, and ends when there is a successor, which gets the next attempt.
 final class NamedCall<Q, A> extends ForwardingClientCall<Q, A> {
 
-    private static final Duration USUAL_PERIOD = Duration.ofSeconds(1); // between two questions
     private static final Duration OVERDUE = Duration.ofMillis(500);
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(
@@ -58,7 +57,8 @@ final class NamedCall<Q, A> extends ForwardingClientCall<Q, A> {
                             .newCall(
                                     method.toBuilder().setFullMethodName(name).build(),
                                     options.withOption(
-                                            LogPlaces.PREFERRED, places.addresses(!isRead)));
+                                            LogPlaces.PREFERRED,
+                                            places.addresses(!isRead || Detour.prefersLeader())));
         } finally {
             context.detach(before);
         }
@@ -79,7 +79,7 @@ final class NamedCall<Q, A> extends ForwardingClientCall<Q, A> {
     public void sendMessage(Q request) {
         requests.incrementAndGet();
         super.sendMessage(request);
-        places.refresh(USUAL_PERIOD);
+        places.countRequest();
         watch();
     }
 

@@ -30,7 +30,7 @@ import proglog.logs.v1.LogsGrpc;
 /// ```
 public final class NamedLog {
 
-    private static final long PAST_END = Long.MAX_VALUE - 1;
+    static final long PAST_END = Long.MAX_VALUE - 1;
 
     private final LogPlaces places;
     private final LogCalls calls;

@@ -1,11 +1,15 @@
 package proglog.loadbalance;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import proglog.LogRecord;
 
@@ -13,49 +17,73 @@ import proglog.LogRecord;
 ///
 /// The thread fills a buffer, adds this reader to the consumer's queue, and waits until the
 /// consumer has emptied the buffer. So the buffer has one owner at a time. All methods are for the
-/// consumer's thread, but any thread may ask for the [#logEnd] or close the reader.
+/// consumer's thread, but any thread may start or close the reader, or ask for the [#logEnd].
 final class PartitionReader implements AutoCloseable {
 
     private static final int BUFFER_RECORDS = 1024;
     private static final int BUFFER_BYTES = 256 * 1024;
+    private static final long OPENING_MILLIS = 1_000;
+
+    // Each idle stream asks whether its server stalls. The later partitions of a large topic ask
+    // more rarely, and at different times.
+    private static final int WITHOUT_SLACK = 32;
+    private static final long SLACK_STEP_MILLIS = 50;
+    private static final long MAX_SLACK_MILLIS = 60_000;
 
     private final int partition;
     private final NamedLog log;
     private final Consumer source;
     private final Queue<PartitionReader> ready;
     private final Thread thread = Thread.ofVirtual().name("partition").unstarted(this::run);
-    private final Semaphore emptied = new Semaphore(0);
+    private final Semaphore emptied = new Semaphore(1);
+    private final CountDownLatch opened = new CountDownLatch(1);
     private final Queue<LogRecord> buffer = new ArrayDeque<>();
     private @Nullable RuntimeException failure; // follows the buffer's records; has the same owner
     private long position;
-    private long end = Long.MAX_VALUE;
-    private Optional<Instant> unsaved = Optional.empty(); // the time of the last record taken
+    private volatile long end = Long.MAX_VALUE;
+    private volatile long saved; // the position that needs no saving
+    private Optional<Instant> lastTime = Optional.empty(); // of the last record taken
 
-    /// A reader that owns `source`, and is in `ready` whenever [#take] may be called.
-    PartitionReader(int partition, NamedLog log, Consumer source, Queue<PartitionReader> ready) {
+    /// A reader that begins at `offset`, and is in `ready` whenever [#take] may be called.
+    PartitionReader(int partition, NamedLog log, long offset, Queue<PartitionReader> ready) {
+        long slack =
+                (Math.max(0, partition - WITHOUT_SLACK) * SLACK_STEP_MILLIS) % MAX_SLACK_MILLIS;
         this.partition = partition;
         this.log = log;
-        this.source = source;
+        this.source = log.envelopes().consumer(offset, Optional.empty(), Duration.ofMillis(slack));
         this.ready = ready;
-        this.position = source.position();
+        this.position = offset;
+        this.saved = offset;
     }
 
-    void start() {
+    /// Starts to read. If records are due before an end, it waits briefly for the first ones, so
+    /// that a caller can bound the streams that are being opened. Returns whether they have come.
+    boolean start() {
         thread.start();
+        try {
+            return end != Long.MAX_VALUE && opened.await(OPENING_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
+    // The stream ends with the last record, because a connection has room for a limited number.
     private void run() {
-        try {
-            while (true) {
+        try (source) {
+            while (source.position() < end) {
+                emptied.acquire();
                 fill();
                 ready.add(this);
-                emptied.acquire();
+                opened.countDown();
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException ended) {
             failure = ended;
             ready.add(this);
+        } finally {
+            opened.countDown();
         }
     }
 
@@ -81,7 +109,7 @@ final class PartitionReader implements AutoCloseable {
             throw Objects.requireNonNull(failure);
         }
         position = record.offset() + 1;
-        unsaved = Optional.of(record.appendedAt());
+        lastTime = Optional.of(record.appendedAt());
         return new TopicMessage(
                 partition,
                 record.offset(),
@@ -105,12 +133,19 @@ final class PartitionReader implements AutoCloseable {
         return position >= end;
     }
 
-    /// Saves the position under `name`, if a record was taken since the last save.
-    void save(String name, Attempts attempts) {
-        if (unsaved.isPresent()) {
-            new PositionsClient(log.envelopes().channel(), attempts).save(name, position, unsaved);
-            unsaved = Optional.empty();
-        }
+    boolean isUnsaved() {
+        return position != saved;
+    }
+
+    /// A task for any thread, which saves the present position under `name`, and returns it.
+    Supplier<Long> saving(String name, Attempts attempts) {
+        long offset = position;
+        Optional<Instant> previous = lastTime;
+        return () -> {
+            new PositionsClient(log.envelopes().channel(), attempts).save(name, offset, previous);
+            saved = offset;
+            return offset;
+        };
     }
 
     @Override

@@ -80,11 +80,7 @@ public final class Topic {
                 Optional.empty(),
                 attempts,
                 (partition, log) ->
-                        log.envelopes()
-                                .consumer(
-                                        partition < starts.size()
-                                                ? starts.get(partition)
-                                                : log.offsets().first()));
+                        partition < starts.size() ? starts.get(partition) : log.offsets().first());
     }
 
     /// A consumer that starts each partition at the position that was last saved under
@@ -95,7 +91,11 @@ public final class Topic {
                 partitions,
                 Optional.of(consumerName),
                 attempts,
-                (partition, log) -> log.envelopes().consumer(consumerName));
+                (partition, log) -> {
+                    try (Consumer saved = log.envelopes().consumer(consumerName)) {
+                        return saved.position();
+                    }
+                });
     }
 
     /// The partition that Kafka's Java client chooses for `key` in a topic with so many

@@ -10,6 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 
@@ -17,7 +19,8 @@ import proglog.LogUnavailableException;
 /// but any thread may close it.
 ///
 /// The partitions that have records take turns, so a busy or unavailable partition does not delay
-/// the others. A partition that is added later is read from its first record.
+/// the others. A partition that is added later is read from its first record. Reading begins with
+/// the first call of [#next] or [#poll].
 public final class TopicConsumer implements AutoCloseable {
 
     private static final Duration CHECK_PERIOD = Duration.ofMillis(100);
@@ -25,10 +28,11 @@ public final class TopicConsumer implements AutoCloseable {
     private final KnownPartitions partitions;
     private final Optional<String> name;
     private final Attempts attempts;
-    private final BiFunction<Integer, NamedLog, Consumer> sources;
+    private final BiFunction<Integer, NamedLog, Long> starts;
     private final List<PartitionReader> readers = new CopyOnWriteArrayList<>();
     private final BlockingQueue<PartitionReader> ready = new LinkedBlockingQueue<>();
     private CompletableFuture<?> adding = CompletableFuture.allOf();
+    private int started; // how many of the readers
     private boolean hasEnd;
     private int unfinished; // how many partitions have not reached their end, if there is one
     private volatile boolean isClosed; // only ever becomes true
@@ -37,40 +41,49 @@ public final class TopicConsumer implements AutoCloseable {
             KnownPartitions partitions,
             Optional<String> name,
             Attempts attempts,
-            BiFunction<Integer, NamedLog, Consumer> sources) {
+            BiFunction<Integer, NamedLog, Long> starts) {
         this.partitions = partitions;
         this.name = name;
         this.attempts = attempts;
-        this.sources = sources;
+        this.starts = starts;
     }
 
-    /// @param sources opens a consumer of the envelopes of a partition
+    /// @param starts finds the offset at which a partition is read first
     static TopicConsumer start(
             KnownPartitions partitions,
             Optional<String> name,
             Attempts attempts,
-            BiFunction<Integer, NamedLog, Consumer> sources) {
-        TopicConsumer consumer = new TopicConsumer(partitions, name, attempts, sources);
-        try {
-            consumer.addReaders();
-            return consumer;
-        } catch (RuntimeException failure) {
-            consumer.close();
-            throw failure;
-        }
+            BiFunction<Integer, NamedLog, Long> starts) {
+        TopicConsumer consumer = new TopicConsumer(partitions, name, attempts, starts);
+        consumer.addReaders();
+        return consumer;
     }
 
     private void addReaders() {
         List<NamedLog> all = partitions.recent();
-        for (int partition = readers.size(); partition < all.size() && !isClosed; partition++) {
-            NamedLog log = all.get(partition);
-            PartitionReader reader =
-                    new PartitionReader(partition, log, sources.apply(partition, log), ready);
-            readers.add(reader);
-            reader.start();
-            if (isClosed) {
-                reader.close();
-            }
+        // A reader holds nothing before its start, so a failure leaves nothing to close.
+        readers.addAll(
+                FanOut.CALLS.map(
+                        IntStream.range(readers.size(), all.size()).boxed().toList(),
+                        partition -> reader(partition, all.get(partition))));
+        if (isClosed) {
+            close();
+        }
+    }
+
+    private PartitionReader reader(int partition, NamedLog log) {
+        return new PartitionReader(partition, log, starts.apply(partition, log), ready);
+    }
+
+    // Not earlier, because a partition that is at its end needs no stream.
+    private void startReaders() {
+        if (started < readers.size()) {
+            List<PartitionReader> added = readers.stream().skip(started).toList();
+            started += added.size();
+            Thread.ofVirtual()
+                    .name("partitions")
+                    .start(() ->
+                            FanOut.CALLS.forEach(added, PartitionReader::start, hasRecords -> {}));
         }
     }
 
@@ -99,6 +112,7 @@ public final class TopicConsumer implements AutoCloseable {
                 throw LogUnavailableException.closed();
             }
             addNewPartitions();
+            startReaders();
             PartitionReader reader =
                     ready.poll(
                             deadline.atMost(CHECK_PERIOD).remainingNanos(), TimeUnit.NANOSECONDS);
@@ -116,19 +130,34 @@ public final class TopicConsumer implements AutoCloseable {
 
     /// Makes this consumer stop after the records that were acknowledged before this call.
     public void stopAtEnd() {
-        // The task ends, because the client's timeout bounds each call that opens a partition.
-        adding.handle((done, retriedBelow) -> true).join();
+        awaitAdded();
         var unused = partitions.refresh();
         addReaders();
-        List<Long> ends = FanOut.map(readers, PartitionReader::logEnd);
-        for (int partition = 0; partition < ends.size(); partition++) {
-            readers.get(partition).stopAt(ends.get(partition));
+        stopAt(FanOut.CALLS.map(readers, PartitionReader::logEnd));
+    }
+
+    // The task ends, because the client's timeout bounds each call that opens a partition.
+    private void awaitAdded() {
+        adding.handle((done, retriedLater) -> true).join();
+    }
+
+    /// Makes this consumer stop in each partition when its position reaches that element of `ends`,
+    /// and at once in any further partition. An earlier end stays in force.
+    public void stopAt(List<Long> ends) {
+        awaitAdded();
+        if (ends.size() > readers.size()) {
+            throw new IllegalArgumentException(
+                    "%s ends were given, but the consumer has %s partitions"
+                            .formatted(ends.size(), readers.size()));
+        }
+        for (int partition = 0; partition < readers.size(); partition++) {
+            readers.get(partition).stopAt(partition < ends.size() ? ends.get(partition) : 0);
         }
         unfinished = (int) readers.stream().filter(reader -> !reader.isAtEnd()).count();
         hasEnd = true;
     }
 
-    /// Whether another record will come. Without [#stopAtEnd], that is always so.
+    /// Whether another record will come. Without [#stopAtEnd] or [#stopAt], that is always so.
     public boolean hasNext() {
         return !hasEnd || unfinished > 0;
     }
@@ -145,7 +174,12 @@ public final class TopicConsumer implements AutoCloseable {
         String consumer =
                 name.orElseThrow(
                         () -> new IllegalStateException("only a consumer with a name can save"));
-        readers.forEach(reader -> reader.save(consumer, attempts));
+        List<PartitionReader> unsaved =
+                readers.stream().filter(PartitionReader::isUnsaved).toList();
+        var unused =
+                FanOut.CALLS.map(
+                        unsaved.stream().map(reader -> reader.saving(consumer, attempts)).toList(),
+                        Supplier::get);
     }
 
     @Override

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.grpc.RemoteLog;
+import proglog.logs.v1.CopyInfo;
+import proglog.logs.v1.LogInfo;
 import proglog.v1.GetOffsetsResponse;
 import proglog.v1.GetServersResponse;
 
@@ -46,6 +49,33 @@ final class LogPlacesTest {
 
         places.learn(ledBy("c", 2));
         assertThat(places.addresses(true)).startsWith("c");
+    }
+
+    @Test
+    void aListedLeaderIsNoSuccessorOfItself() {
+        var log = LogInfo.newBuilder().setLeader("n1");
+        log.addCopiesBuilder().setNode("n1").setRole(CopyInfo.Role.ROLE_VOTER);
+        var servers = LogPlaces.listed(log.build(), Map.of("n1", "b")).orElseThrow();
+        LogPlaces listed = new LogPlaces(channel, "orders", 255, servers);
+        assertThat(listed.addresses(true)).containsExactly("b");
+
+        listed.learn(ledBy("b", 2));
+        assertThat(listed.leaderEpoch()).isZero();
+        listed.learn(ledBy("c", 3));
+        assertThat(listed.leaderEpoch()).isEqualTo(3);
+
+        assertThat(LogPlaces.listed(log.build(), Map.of())).isEmpty();
+        assertThat(LogPlaces.listed(log.clearLeader().build(), Map.of("n1", "b"))).isEmpty();
+    }
+
+    @Test
+    void aReadMayPreferTheLeader() {
+        RemoteLog log = new RemoteLog(new NamedChannel(places, false, false));
+        channel.willRespond(GetOffsetsResponse.getDefaultInstance());
+
+        var _ = new Detour(true).call(log::offsets);
+
+        assertThat(channel.take().call().options.getOption(LogPlaces.PREFERRED)).startsWith("b");
     }
 
     @Test
