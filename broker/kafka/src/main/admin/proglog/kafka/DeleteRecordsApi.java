@@ -7,7 +7,6 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import proglog.Deadline;
 import proglog.named.Partition;
@@ -23,6 +22,7 @@ record DeleteRecordsApi(Topics topics) {
                         Duration.ofMillis(
                                 Math.max(request.timeoutMs(), Limits.PATIENCE.toMillis())));
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
+        RequestParts parts = new RequestParts(KafkaErrors::ofPartition);
         for (var topic : request.topics()) {
             var ofTopic = new DeleteRecordsTopicResult().setName(topic.name());
             response.topics().add(ofTopic);
@@ -31,16 +31,18 @@ record DeleteRecordsApi(Topics topics) {
                         new DeleteRecordsPartitionResult()
                                 .setPartitionIndex(asked.partitionIndex())
                                 .setLowWatermark(-1);
-                ApiError error =
-                        KafkaErrors.ofPartition(() -> {
+                parts.add(
+                        () -> {
                             caller.requireOnTopic(topic.name(), Operation.OPERATION_DELETE);
                             Partition partition =
                                     KafkaErrors.led(topics, topic.name(), asked.partitionIndex());
                             result.setLowWatermark(trim(partition, asked.offset(), deadline));
-                        });
-                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+                        },
+                        error -> result.setErrorCode(error.error().code()));
+                ofTopic.partitions().add(result);
             }
         }
+        parts.run();
         return response;
     }
 

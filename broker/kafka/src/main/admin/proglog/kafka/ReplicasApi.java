@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
+import proglog.loadbalance.FanOut;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
@@ -30,7 +31,7 @@ record ReplicasApi(Topics topics) {
 
     private record Election(LogState partition, ElectLeadersResponseData.PartitionResult result) {}
 
-    /// Starts all elections, and then waits for them together.
+    /// Starts the elections, many at a time, and then waits for them together.
     ElectLeadersResponseData elect(ElectLeadersRequestData request, Caller caller) {
         caller.requireToMoveSome();
         boolean isUnclean = request.electionType() == ElectionType.UNCLEAN.value;
@@ -43,7 +44,7 @@ record ReplicasApi(Topics topics) {
                 PartitionSelection.of(
                         request.topicPartitions(), one -> one.topic(), one -> one.partitions());
         var response = new ElectLeadersResponseData();
-        List<Election> started = new ArrayList<>();
+        List<Election> needed = new ArrayList<>();
         for (var topic : selected.resolve(topics, caller).entrySet()) {
             var ofTopic = new ReplicaElectionResult().setTopic(topic.getKey());
             response.replicaElectionResults().add(ofTopic);
@@ -52,8 +53,9 @@ record ReplicasApi(Topics topics) {
                 ApiError error =
                         KafkaErrors.ofTopic(() -> {
                             caller.requireToMove(topic.getKey());
-                            started.add(
-                                    new Election(start(topic.getKey(), index, isUnclean), result));
+                            needed.add(
+                                    new Election(
+                                            electable(topic.getKey(), index, isUnclean), result));
                         });
                 result.setErrorCode(error.error().code()).setErrorMessage(error.message());
                 if (selected.named().isPresent() || !error.is(Errors.ELECTION_NOT_NEEDED)) {
@@ -61,12 +63,17 @@ record ReplicasApi(Topics topics) {
                 }
             }
         }
-        await(
-                started,
+        Deadline deadline =
                 Deadline.after(
                         Duration.ofMillis(
-                                Math.clamp(request.timeoutMs(), 0, Limits.IDLE.toMillis()))));
+                                Math.clamp(request.timeoutMs(), 0, Limits.IDLE.toMillis())));
+        await(FanOut.CALLS.map(needed, this::start), deadline);
         return response;
+    }
+
+    private Election start(Election election) {
+        topics.admin().electPreferredLeader(election.partition());
+        return election;
     }
 
     // With Kafka's words, which kafka-leader-election prints.
@@ -80,7 +87,7 @@ record ReplicasApi(Topics topics) {
                         : "No such partition as %s-%s".formatted(topic, index));
     }
 
-    private LogState start(String topic, int index, boolean isUnclean) {
+    private LogState electable(String topic, int index, boolean isUnclean) {
         LogState partition =
                 topics.partition(topic, index).orElseThrow(() -> unknown(topic, index));
         if (isUnclean ? topics.leader(partition).isPresent() : hasPreferredLeader(partition)) {
@@ -96,11 +103,11 @@ record ReplicasApi(Topics topics) {
                     "the replica on %s is not in sync; see proglog log describe %s"
                             .formatted(preferred(partition), partition.getName()));
         }
-        topics.admin().electPreferredLeader(partition);
         return partition;
     }
 
-    private void await(List<Election> pending, Deadline deadline) {
+    private void await(List<Election> started, Deadline deadline) {
+        List<Election> pending = new ArrayList<>(started);
         var _ =
                 deadline.poll(
                         POLL_PERIOD,

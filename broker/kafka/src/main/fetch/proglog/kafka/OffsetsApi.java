@@ -16,7 +16,6 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import proglog.Deadline;
 import proglog.LogRecord;
@@ -47,58 +46,52 @@ record OffsetsApi(Topics topics) {
         return partition;
     }
 
-    private void begin(Confirmations offsets, String topic, int partition, Caller caller) {
-        if (caller.sees(topic)) {
-            topics.partition(topic, partition).flatMap(topics::led).ifPresent(offsets::begin);
-        }
-    }
-
     OffsetForLeaderEpochResponseData endOfEpoch(
             OffsetForLeaderEpochRequestData request, Caller caller) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
-        Confirmations offsets = new Confirmations();
-        for (OffsetForLeaderTopic topic : request.topics()) {
-            topic.partitions()
-                    .forEach(one -> begin(offsets, topic.topic(), one.partition(), caller));
-        }
+        Deadline deadline = Deadline.after(Limits.PATIENCE);
+        RequestParts parts = new RequestParts(KafkaErrors::ofPartition);
         for (OffsetForLeaderTopic topic : request.topics()) {
             var ofTopic = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             response.topics().add(ofTopic);
             for (OffsetForLeaderPartition asked : topic.partitions()) {
                 EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
-                ApiError error =
-                        KafkaErrors.ofPartition(() -> {
+                parts.add(
+                        () -> {
                             if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
                                 caller.requireToSee(topic.topic());
                             }
                             endOfEpoch(
                                     KafkaErrors.led(topics, topic.topic(), asked.partition()),
                                     asked,
-                                    offsets,
+                                    deadline,
                                     result);
-                        });
-                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+                        },
+                        error -> result.setErrorCode(error.error().code()));
+                ofTopic.partitions().add(result);
             }
         }
+        parts.run();
         return response;
     }
 
     private static void endOfEpoch(
             Partition partition,
             OffsetForLeaderPartition asked,
-            Confirmations offsets,
+            Deadline deadline,
             EpochEndOffset result) {
         History history = requireEpoch(partition, asked.currentLeaderEpoch()).history();
         if (asked.leaderEpoch() >= 0) {
             result.setEndOffset(
                             history.divergence(asked.leaderEpoch())
-                                    .orElseGet(() -> offsets.of(partition).next()))
+                                    .orElseGet(() -> partition.confirmedOffsets(deadline).next()))
                     .setLeaderEpoch(asked.leaderEpoch());
         }
     }
 
     ListOffsetsResponseData list(ListOffsetsRequestData request, short version, Caller caller) {
         ListOffsetsResponseData response = new ListOffsetsResponseData();
+        boolean readsCommitted = request.isolationLevel() == IsolationLevel.READ_COMMITTED.id();
         var repeats =
                 new Repeats<>(
                         "partition",
@@ -109,11 +102,8 @@ record OffsetsApi(Topics topics) {
                                                         new TopicPartition(
                                                                 topic.name(),
                                                                 one.partitionIndex()))));
-        Confirmations offsets = new Confirmations();
-        for (ListOffsetsTopic topic : request.topics()) {
-            topic.partitions()
-                    .forEach(one -> begin(offsets, topic.name(), one.partitionIndex(), caller));
-        }
+        Deadline deadline = Deadline.after(Limits.PATIENCE);
+        RequestParts parts = new RequestParts(KafkaErrors::ofPartition);
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse ofTopic = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(ofTopic);
@@ -121,8 +111,8 @@ record OffsetsApi(Topics topics) {
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse()
                                 .setPartitionIndex(asked.partitionIndex());
-                ApiError error =
-                        KafkaErrors.ofPartition(() -> {
+                parts.addInTwoSteps(
+                        () -> {
                             caller.requireToSee(topic.name());
                             repeats.requireOnce(
                                     new TopicPartition(topic.name(), asked.partitionIndex()));
@@ -132,19 +122,19 @@ record OffsetsApi(Topics topics) {
                                             KafkaErrors.led(
                                                     topics, topic.name(), asked.partitionIndex()),
                                             asked.currentLeaderEpoch());
-                            find(
-                                    partition,
-                                    offsets.of(partition),
-                                    asked.timestamp(),
-                                    request.isolationLevel() == IsolationLevel.READ_COMMITTED.id(),
-                                    result);
-                            if (version >= HAS_EPOCH_FROM && result.offset() >= 0) {
-                                result.setLeaderEpoch(partition.history().epoch());
-                            }
-                        });
-                ofTopic.partitions().add(result.setErrorCode(error.error().code()));
+                            OffsetRange all = partition.confirmedOffsets(deadline);
+                            return () -> {
+                                find(partition, all, asked.timestamp(), readsCommitted, result);
+                                if (version >= HAS_EPOCH_FROM && result.offset() >= 0) {
+                                    result.setLeaderEpoch(partition.history().epoch());
+                                }
+                            };
+                        },
+                        error -> result.setErrorCode(error.error().code()));
+                ofTopic.partitions().add(result);
             }
         }
+        parts.run();
         return response;
     }
 

@@ -374,18 +374,18 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
 
     DeleteGroupsResponseData delete(DeleteGroupsRequestData asked, Caller caller) {
         DeleteGroupsResponseData response = new DeleteGroupsResponseData();
+        RequestParts parts = new RequestParts(KafkaErrors::ofGroup);
         for (String name : new LinkedHashSet<>(asked.groupsNames())) {
-            ApiError error =
-                    KafkaErrors.ofGroup(() -> {
+            var result = new DeletableGroupResult().setGroupId(name);
+            response.results().add(result);
+            parts.add(
+                    () -> {
                         caller.requireOnGroup(name, Action.MANAGE);
                         new GroupDeletions(coordinator).deleteGroup(name);
-                    });
-            response.results()
-                    .add(
-                            new DeletableGroupResult()
-                                    .setGroupId(name)
-                                    .setErrorCode(error.error().code()));
+                    },
+                    error -> result.setErrorCode(error.error().code()));
         }
+        parts.run();
         return response;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
+import proglog.loadbalance.FanOut;
 import proglog.named.GroupStore;
 import proglog.named.History;
 import proglog.named.Topics;
@@ -33,12 +35,14 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
         if (version < HAS_GROUPS_FROM) {
             return fetchOne(asked, version, caller);
         }
-        Map<String, OffsetFetchResponseGroup> groups = new LinkedHashMap<>();
+        Map<String, Supplier<OffsetFetchResponseGroup>> groups = new LinkedHashMap<>();
         for (OffsetFetchRequestGroup group : asked.groups()) {
-            groups.computeIfAbsent(
-                    group.groupId(), _ -> fetch(group, asked.requireStable(), caller));
+            groups.putIfAbsent(
+                    group.groupId(),
+                    Reauthorization.onAnyThread(() -> fetch(group, asked.requireStable(), caller)));
         }
-        return new OffsetFetchResponseData().setGroups(List.copyOf(groups.values()));
+        return new OffsetFetchResponseData()
+                .setGroups(FanOut.CALLS.map(List.copyOf(groups.values()), Supplier::get));
     }
 
     // The library converts to and from the last version that has one group.

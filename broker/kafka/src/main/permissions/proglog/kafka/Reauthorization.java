@@ -35,7 +35,16 @@ final class Reauthorization {
     /// Runs `handler` for one item of the request. A change that it adds to a batch keeps the
     /// item's last requirement, whatever later items require.
     static <T> T ofItem(Supplier<T> handler) {
-        return CURRENT.isBound() ? around(CURRENT.get().channel, handler) : handler.get();
+        return onAnyThread(handler).get();
+    }
+
+    /// Returns `part` of the current request with requirements of its own, for any thread.
+    static <T> Supplier<T> onAnyThread(Supplier<T> part) {
+        if (!CURRENT.isBound()) {
+            return part;
+        }
+        Channel channel = CURRENT.get().channel;
+        return () -> around(channel, part);
     }
 
     /// Runs `requirement`, which throws without the permission, now and before each change.

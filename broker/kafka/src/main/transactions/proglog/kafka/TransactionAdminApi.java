@@ -102,11 +102,12 @@ record TransactionAdminApi(Topics topics) {
     DescribeTransactionsResponseData describe(
             DescribeTransactionsRequestData asked, Caller caller) {
         var response = new DescribeTransactionsResponseData();
+        RequestParts parts = new RequestParts(TransactionErrors::of);
         for (String id : asked.transactionalIds().stream().distinct().toList()) {
             var result =
                     new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
-            ApiError error =
-                    TransactionErrors.of(() -> {
+            parts.add(
+                    () -> {
                         caller.requireToSeeTransaction(id);
                         if (id.isEmpty()) {
                             throw Errors.INVALID_REQUEST.exception("the transactional id is empty");
@@ -117,9 +118,11 @@ record TransactionAdminApi(Topics topics) {
                                         .orElseThrow(Errors.TRANSACTIONAL_ID_NOT_FOUND::exception),
                                 result,
                                 caller);
-                    });
-            response.transactionStates().add(result.setErrorCode(error.error().code()));
+                    },
+                    error -> result.setErrorCode(error.error().code()));
+            response.transactionStates().add(result);
         }
+        parts.run();
         return response;
     }
 
@@ -157,6 +160,7 @@ record TransactionAdminApi(Topics topics) {
             caller.requireToMoveSome();
         }
         var response = new WriteTxnMarkersResponseData();
+        RequestParts parts = new RequestParts(KafkaErrors::ofPartition);
         for (WritableTxnMarker marker : asked.markers()) {
             var ofMarker = new WritableTxnMarkerResult().setProducerId(marker.producerId());
             response.markers().add(ofMarker);
@@ -164,17 +168,15 @@ record TransactionAdminApi(Topics topics) {
                 var ofTopic = new WritableTxnMarkerTopicResult().setName(topic.name());
                 ofMarker.topics().add(ofTopic);
                 for (int index : topic.partitionIndexes()) {
-                    ApiError error =
-                            KafkaErrors.ofPartition(
-                                    () -> abort(marker, topic.name(), index, caller));
-                    ofTopic.partitions()
-                            .add(
-                                    new WritableTxnMarkerPartitionResult()
-                                            .setPartitionIndex(index)
-                                            .setErrorCode(error.error().code()));
+                    var result = new WritableTxnMarkerPartitionResult().setPartitionIndex(index);
+                    ofTopic.partitions().add(result);
+                    parts.add(
+                            () -> abort(marker, topic.name(), index, caller),
+                            error -> result.setErrorCode(error.error().code()));
                 }
             }
         }
+        parts.run();
         return response;
     }
 

@@ -108,16 +108,20 @@ public final class ClusterAdmin {
         return quorum.putLastIndexes(node.name(), stats.lastIndex()).build();
     }
 
-    /// Asks the leader of `partition` to hand over to the partition's first replica, and does not
-    /// wait. If the request fails, the leader still does that by itself some seconds later.
+    /// Asks the leader of `partition` to hand over to the partition's first replica, and waits
+    /// briefly for that. If the request fails, the leader still hands over some seconds later.
     public void electPreferredLeader(LogState partition) {
         routes.leader(partition)
                 .flatMap(leader -> node.reports().node(leader.name()))
                 .ifPresent(leader -> {
-                    var _ =
-                            NodesGrpc.newFutureStub(channel(leader))
-                                    .withDeadlineAfter(CALL)
-                                    .electPreferredLeader(partition);
+                    try {
+                        var _ =
+                                NodesGrpc.newBlockingStub(channel(leader))
+                                        .withDeadlineAfter(CALL)
+                                        .electPreferredLeader(partition);
+                    } catch (StatusRuntimeException _) {
+                        // the caller sees which replica leads
+                    }
                 });
     }
 

@@ -2,7 +2,9 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,15 +13,17 @@ import java.util.stream.Collectors;
 import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.loadbalance.FanOut;
 import proglog.named.v1.EndRequest;
 import proglog.named.v1.Marker;
 import proglog.named.v1.TransactionState;
 
-/// Brings the markers of prepared transactions to their partitions, each on a thread of its own.
+/// Brings the markers of prepared transactions to their partitions, many partitions at a time.
 /// Nothing here is stored: a new coordinator delivers again, and a partition ignores a marker that
 /// it has. Thread-safe.
 final class Deliveries {
 
+    private static final FanOut MARKERS = FanOut.CALLS.atMost(64);
     private static final Duration ATTEMPTS = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(25);
 
@@ -42,7 +46,7 @@ final class Deliveries {
     }
 
     private CompletableFuture<Void> begin(TransactionState state, Marker marker) {
-        return CompletableFuture.allOf(
+        List<EndRequest> requests =
                 state.getPartitionsMap().entrySet().stream()
                         .map(partition ->
                                 EndRequest.newBuilder()
@@ -50,23 +54,30 @@ final class Deliveries {
                                         .setPartition(partition.getValue())
                                         .setMarker(marker)
                                         .build())
-                        .map(request ->
-                                CompletableFuture.runAsync(
-                                        () -> deliver(request),
-                                        Thread.ofVirtual().name("log-marker")::start))
-                        .toArray(CompletableFuture[]::new));
+                        .toList();
+        return CompletableFuture.runAsync(
+                () -> deliverAll(requests), Thread.ofVirtual().name("log-marker")::start);
     }
 
-    private void deliver(EndRequest request) {
+    // A partition that is down must not keep the marker from the later ones.
+    private void deliverAll(List<EndRequest> requests) {
+        for (Optional<RuntimeException> failure : MARKERS.map(requests, this::deliver)) {
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
+        }
+    }
+
+    private Optional<RuntimeException> deliver(EndRequest request) {
         Deadline deadline = Deadline.after(ATTEMPTS);
         while (true) {
             try {
                 partitions.accept(request, deadline);
-                return;
+                return Optional.empty();
             } catch (RuntimeException failure) {
                 BackgroundFailures.report("log-marker", failure);
                 if (!(failure instanceof CommitLogException) || !deadline.pause(PAUSE)) {
-                    throw failure;
+                    return Optional.of(failure);
                 }
             }
         }

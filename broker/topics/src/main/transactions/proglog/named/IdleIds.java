@@ -1,13 +1,10 @@
 package proglog.named;
 
-import com.google.common.collect.Lists;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import proglog.Deadline;
+import proglog.loadbalance.FanOut;
 import proglog.named.v1.TransactionState;
 
 /// Deletes idle transactional ids. Thread-safe.
@@ -34,14 +31,14 @@ record IdleIds(
     }
 
     private void delete(List<TransactionState> ids, Function<Transaction, TransactionState> rule) {
-        Executor threads = Thread.ofVirtual().name("log-transaction")::start;
-        for (List<TransactionState> some : Lists.partition(ids, AT_ONCE)) {
-            some.stream()
-                    .map(one ->
-                            CompletableFuture.runAsync(
-                                    () -> change.accept(one.getId(), rule), threads))
-                    .toList()
-                    .forEach(Deadline.never()::await);
-        }
+        FanOut.CALLS
+                .atMost(AT_ONCE)
+                .forEach(
+                        ids,
+                        one -> {
+                            change.accept(one.getId(), rule);
+                            return one;
+                        },
+                        _ -> {});
     }
 }
