@@ -7,9 +7,13 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import proglog.CommitLogException;
 import proglog.FailureText;
+import proglog.loadbalance.FanOut;
 import proglog.storage.DurableFiles;
 
 /// Says whether a [BackupFile] can be restored, in one pass over it. Its checksum does not: it also
@@ -35,6 +39,7 @@ final class BackupCheck {
     /// a failure.
     static String unpack(BackupSource source, Path folder) throws IOException {
         BackupCheck check = new BackupCheck(source.name());
+        List<Callable<Path>> syncs = new ArrayList<>();
         source.read((file, size, content) -> {
             Path target = folder.resolve(file);
             try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
@@ -42,8 +47,12 @@ final class BackupCheck {
             } catch (FileAlreadyExistsException _) { // a changed name is that of an earlier file
                 throw source.damaged();
             }
-            DurableFiles.sync(target);
+            syncs.add(() -> {
+                DurableFiles.sync(target);
+                return target;
+            });
         });
+        var _ = FanOut.onFiles(syncs);
         DurableFiles.syncDirectory(folder);
         return check.finish();
     }

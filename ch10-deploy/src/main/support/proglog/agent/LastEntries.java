@@ -1,10 +1,13 @@
 package proglog.agent;
 
 import java.io.IOException;
-import java.util.StringJoiner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.LastEntry;
+import proglog.loadbalance.FanOut;
 import proglog.named.StoppedLogs;
 
 /// Says where the logs of a stopped node end, so that an operator can compare nodes.
@@ -14,12 +17,13 @@ final class LastEntries {
 
     /// A line for the default log of `node`, and one for each replica of a partition.
     static String of(ConsensusConfig node) throws IOException {
-        StringJoiner lines = new StringJoiner(System.lineSeparator());
-        lines.add(line("node '%s'".formatted(node.self().name()), node));
+        List<Callable<String>> lines = new ArrayList<>();
+        lines.add(() -> line("node '%s'".formatted(node.self().name()), node));
         for (ConsensusConfig replica : new StoppedLogs(node).copies()) {
-            lines.add(line("its " + node.directory().relativize(replica.directory()), replica));
+            lines.add(
+                    () -> line("its " + node.directory().relativize(replica.directory()), replica));
         }
-        return lines.toString();
+        return String.join(System.lineSeparator(), FanOut.onFiles(lines));
     }
 
     private static String line(String owner, ConsensusConfig log) throws IOException {

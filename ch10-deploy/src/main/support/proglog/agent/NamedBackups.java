@@ -4,20 +4,24 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.agent.v1.BackupRequest;
+import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.NodeFiles;
+import proglog.loadbalance.FanOut;
 import proglog.logs.v1.LogInfo;
 import proglog.named.Moment;
 import proglog.named.NamedLogs;
@@ -148,28 +152,27 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         if (!Files.deleteIfExists(unpacked.resolve(MARK))) {
             return List.of();
         }
-        Map<Long, Path> folders = new HashMap<>();
+        Map<Long, List<LogFile>> files;
         try (Stream<Path> listed = Files.list(unpacked)) {
-            for (Path path : listed.toList()) {
-                Optional<LogFile> file = LogFile.of(String.valueOf(path.getFileName()));
-                if (file.isPresent()) {
-                    Path folder = folders.get(file.get().id());
-                    if (folder == null) {
-                        folder =
-                                new NodeFiles(node.copy(file.get().id()).directory())
-                                        .beginRestore();
-                        folders.put(file.get().id(), folder);
-                    }
-                    Files.move(path, folder.resolve(file.get().name()));
-                }
-            }
+            files =
+                    listed.flatMap(path -> LogFile.of(String.valueOf(path.getFileName())).stream())
+                            .collect(Collectors.groupingBy(LogFile::id));
         }
+        List<Callable<NodeFiles.Held>> replicas = new ArrayList<>();
+        files.forEach((id, its) -> replicas.add(() -> restore(unpacked, its, node.copy(id))));
+        var _ = FanOut.onFiles(replicas);
         DurableFiles.syncDirectory(unpacked);
-        for (Map.Entry<Long, Path> log : folders.entrySet()) {
-            DurableFiles.syncDirectory(log.getValue());
-            var replica = node.copy(log.getKey());
-            var _ = new NodeFiles(replica.directory()).finishRestore(replica, RESTORED);
+        return node.afterRestore(files.keySet());
+    }
+
+    private static NodeFiles.Held restore(
+            Path unpacked, List<LogFile> files, ConsensusConfig replica) throws IOException {
+        NodeFiles target = new NodeFiles(replica.directory());
+        Path incoming = target.beginRestore();
+        for (LogFile file : files) {
+            Files.move(unpacked.resolve(file.inBackup()), incoming.resolve(file.name()));
         }
-        return node.afterRestore(folders.keySet());
+        DurableFiles.syncDirectory(incoming);
+        return target.finishRestore(replica, RESTORED);
     }
 }

@@ -2,12 +2,17 @@ package proglog.named;
 
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import proglog.BackgroundThread;
+import proglog.loadbalance.FanOut;
 import proglog.named.MomentSearch.Pin;
 import proglog.named.v1.ReadPinnedResponse;
 
@@ -20,8 +25,12 @@ public final class Moment implements AutoCloseable {
     /// The id of the default log.
     public static final long DEFAULT_LOG = PinnedSnapshots.DEFAULT_LOG;
 
+    private static final int READ_AHEAD = 8; // snapshots, of each of which one chunk is in memory
+
     private final BackupSources sources;
     private final BackgroundThread renewal;
+    private final Set<Long> unread = new LinkedHashSet<>(); // in the order of the partitions
+    private final Map<Long, ReadPinnedResponse> firstChunks = new HashMap<>();
     private Map<Long, Pin> pins = Map.of();
     private long log; // whose snapshot is open
     private long position; // in that snapshot, after `fetched`
@@ -43,6 +52,7 @@ public final class Moment implements AutoCloseable {
             sources.renew();
             moment.pins = new MomentSearch(sources, MomentSearch.PATIENCE).find();
             sources.keepOnly(moment.pins);
+            moment.unread.addAll(moment.partitions().keySet());
             return Optional.of(moment);
         } finally {
             if (moment.pins.isEmpty()) {
@@ -51,7 +61,7 @@ public final class Moment implements AutoCloseable {
         }
     }
 
-    /// The names of the partitions, by their ids.
+    /// The names of the partitions, by their ids. Opening them in this order is fastest.
     public Map<Long, String> partitions() {
         return sources.names();
     }
@@ -69,12 +79,24 @@ public final class Moment implements AutoCloseable {
     public SequencedMap<String, Long> open(long id) {
         log = id;
         position = 0;
+        if (firstChunks.isEmpty() && unread.contains(id)) {
+            readAhead();
+        }
+        unread.remove(id);
         ReadPinnedResponse first = fetch();
         SequencedMap<String, Long> sizes = new LinkedHashMap<>();
         for (int i = 0; i < first.getNamesCount(); i++) {
             sizes.put(first.getNames(i), first.getSizes(i));
         }
         return sizes;
+    }
+
+    // Most partitions of a large cluster fit into one chunk.
+    private void readAhead() {
+        List<Long> ids = unread.stream().limit(READ_AHEAD).toList();
+        FanOut.CALLS
+                .map(ids, id -> Map.entry(id, sources.read(id, pin(id), 0)))
+                .forEach(chunk -> firstChunks.put(chunk.getKey(), chunk.getValue()));
     }
 
     /// The next bytes of those files, one file after the other: `limit` bytes at most.
@@ -88,7 +110,9 @@ public final class Moment implements AutoCloseable {
     }
 
     private ReadPinnedResponse fetch() {
-        ReadPinnedResponse response = sources.read(log, pin(log), position);
+        ReadPinnedResponse response =
+                Objects.requireNonNullElseGet(
+                        firstChunks.remove(log), () -> sources.read(log, pin(log), position));
         fetched = response.getContent();
         position += fetched.size();
         return response;

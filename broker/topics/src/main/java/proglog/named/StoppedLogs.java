@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import proglog.Bytes;
@@ -18,6 +20,7 @@ import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.Relocation;
 import proglog.grpc.RejectedException;
+import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Message;
 import proglog.named.v1.Change;
 import proglog.named.v1.Registry;
@@ -100,13 +103,19 @@ public record StoppedLogs(ConsensusConfig node) {
         for (ConsensusConfig node : nodes) {
             ids.addAll(ReplicaFiles.ids(node.directory()));
         }
+        List<Callable<Long>> moves = new ArrayList<>();
         for (long id : ids) {
-            Relocation.move(
+            List<ConsensusConfig> replicas =
                     nodes.stream()
                             .filter(node -> ReplicaFiles.of(node.directory(), id).hasLog())
                             .map(node -> ReplicaContext.config(node, id))
-                            .toList());
+                            .toList();
+            moves.add(() -> {
+                Relocation.move(replicas);
+                return id;
+            });
         }
+        var _ = FanOut.onFiles(moves);
     }
 
     /// Passes on the records of the Kafka batch or the compacted block in `stored`, which is from
