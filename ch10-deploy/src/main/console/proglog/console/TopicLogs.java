@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import proglog.CommitLog;
 import proglog.CommitLogException;
@@ -20,6 +19,7 @@ import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.grpc.RemoteLog;
+import proglog.loadbalance.FanOut;
 import proglog.named.NamedLogs;
 import proglog.named.Partition;
 import proglog.named.Topics;
@@ -32,7 +32,6 @@ record TopicLogs(NamedLogs logs, List<String> names) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
-    private static final int CALLS_AT_ONCE = 64;
     private static final int MAX_CONFIRMED = 256;
 
     /// Only a current catalogue can say that a topic does not exist.
@@ -116,11 +115,9 @@ record TopicLogs(NamedLogs logs, List<String> names) {
 
     /// Calls `call` for many `partitions` at a time. A result is empty if its log has failed.
     static <T> Map<Integer, Optional<T>> each(List<Integer> partitions, IntFunction<T> call) {
-        return partitions.stream()
-                .gather(
-                        Gatherers.mapConcurrent(
-                                CALLS_AT_ONCE,
-                                partition -> Map.entry(partition, attempt(partition, call))))
+        return FanOut.CALLS
+                .map(partitions, partition -> Map.entry(partition, attempt(partition, call)))
+                .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

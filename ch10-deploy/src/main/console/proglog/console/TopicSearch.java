@@ -51,11 +51,18 @@ final class TopicSearch {
         Deadline start = Deadline.after(START_TIMEOUT);
         int window =
                 query.filter().isEmpty() ? query.count() / partitions.size() + 1 : FILTERED_WINDOW;
-        partitions.forEach((number, log) ->
-                log.filter(_ -> !start.hasPassed())
-                        .ifPresentOrElse(
-                                open -> begin(number, open, window),
-                                () -> unavailable.add(number)));
+        var opened =
+                TopicLogs.each(
+                        List.copyOf(partitions.keySet()),
+                        number ->
+                                partitions
+                                        .getOrDefault(number, Optional.empty())
+                                        .filter(_ -> !start.hasPassed())
+                                        .map(log -> open(number, log, window)));
+        opened.forEach((number, reader) ->
+                reader.flatMap(one -> one)
+                        .filter(_ -> !start.hasPassed())
+                        .ifPresentOrElse(one -> read(number, one), () -> unavailable.add(number)));
         Deadline deadline = Deadline.after(time);
         while (!readers.isEmpty() && isWanted(readers.lastKey()) && !deadline.hasPassed()) {
             Map.Entry<TopicCursor, BackwardReader> newest = readers.pollLastEntry();
@@ -64,16 +71,12 @@ final class TopicSearch {
         return page();
     }
 
-    private void begin(int partition, CommitLog log, int window) {
-        try {
-            long before =
-                    query.cursor()
-                            .map(cursor -> cursor.offsetIn(partition, log))
-                            .orElse(query.beforeOffset());
-            read(partition, new BackwardReader(log, before, window));
-        } catch (CommitLogException _) {
-            unavailable.add(partition);
-        }
+    private BackwardReader open(int partition, CommitLog log, int window) {
+        long before =
+                query.cursor()
+                        .map(cursor -> cursor.offsetIn(partition, log))
+                        .orElse(query.beforeOffset());
+        return new BackwardReader(log, before, window);
     }
 
     private void read(int partition, BackwardReader reader) {
