@@ -93,6 +93,9 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     /// How calls fail, by their method and log: `ResetGroup orders:1`. The default log is "".
     final Map<String, Status> failures = new ConcurrentHashMap<>();
 
+    /// The calls that have arrived, named in the same way.
+    final Set<String> calls = ConcurrentHashMap.newKeySet();
+
     final AtomicBoolean isStale = new AtomicBoolean();
     final AtomicInteger hidden = new AtomicInteger();
     final AtomicBoolean leads = new AtomicBoolean(true);
@@ -354,8 +357,9 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
             String log = Objects.requireNonNullElse(headers.get(HEADER), "");
-            Status failure =
-                    failures.get(call.getMethodDescriptor().getBareMethodName() + " " + log);
+            String name = call.getMethodDescriptor().getBareMethodName() + " " + log;
+            calls.add(name);
+            Status failure = failures.get(name);
             if (failure != null) {
                 call.close(failure.withDescription("as scripted"), new Metadata());
                 return new ServerCall.Listener<>() {};

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.Background;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.GroupInfo;
 
@@ -154,6 +155,26 @@ final class GroupsCommandTest {
     void aMistakeChangesNothing(String words, int exitCode, String reason) {
         assertThat(node.rows(exitCode, "groups " + words).getFirst()).contains(reason);
         assertThat(node.changes).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GetPosition, consume --topic t --name billing",
+        "GetOffsets, consume --topic t --since 1h",
+        "ListPositions, positions --topic t",
+        "ResetGroup, groups idle --topic t --reset first",
+        "TrimLog, topic trim t --offset end --yes"
+    })
+    void aSlowPartitionDoesNotDelayTheCallForTheNext(String method, String command)
+            throws InterruptedException {
+        node.add("t:2", "z").failures.put(method + " t:1", Status.UNAVAILABLE);
+
+        try (var running = Background.start(() -> node.run(command).exitCode())) {
+            Background.until(() -> node.calls.contains(method + " t:2"));
+            node.failures.clear();
+
+            assertThat(running.result()).isZero();
+        }
     }
 
     @Test

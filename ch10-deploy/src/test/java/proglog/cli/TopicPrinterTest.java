@@ -1,13 +1,16 @@
 package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Background;
 import proglog.loadbalance.Message;
+import proglog.loadbalance.Proglog;
+import proglog.loadbalance.TopicConsumer;
 
 /// `consume --topic`.
 final class TopicPrinterTest {
@@ -41,6 +46,34 @@ final class TopicPrinterTest {
         assertThat(node.rows(0, "consume --topic t -f %p.%o=%s\\n " + option))
                 .containsExactlyInAnyOrder(records.split(" "));
         assertThat(node.positions("t")).isEmpty();
+    }
+
+    @Test
+    void readsMorePartitionsThanAreInFlightAndOpensNoStreamAtAnEnd() {
+        IntStream.range(2, 70).forEach(partition -> node.add("t:" + partition, "v" + partition));
+        node.positions("t:1").put("billing", 1L);
+
+        assertThat(node.rows(0, "consume --topic t --name billing"))
+                .hasSize(71)
+                .doesNotHaveDuplicates();
+        assertThat(node.calls).doesNotContain("ConsumeStream t:1", "SavePosition t:1");
+        assertThat(IntStream.range(2, 70))
+                .allMatch(one -> node.positions("t:" + one).equals(Map.of("billing", 1L)));
+    }
+
+    @Test
+    void aConsumerStopsAtTheGivenEnds() throws InterruptedException {
+        try (Proglog cluster = node.connect();
+                TopicConsumer consumer = cluster.topic("t").consumer()) {
+            assertThatThrownBy(() -> consumer.stopAt(List.of(1L, 1L, 1L)))
+                    .hasMessage("3 ends were given, but the consumer has 2 partitions");
+            consumer.stopAt(List.of(2L));
+            while (consumer.hasNext()) {
+                assertThat(consumer.next().partition()).isZero();
+            }
+
+            assertThat(consumer.positions()).containsExactly(2L, 0L);
+        }
     }
 
     @Test

@@ -2,8 +2,6 @@ package proglog.cli;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import proglog.OffsetRange;
 import proglog.loadbalance.Proglog;
 import proglog.loadbalance.Topic;
@@ -14,8 +12,6 @@ import proglog.loadbalance.Topic;
 /// @param connection to this log; the command closes the connection to the cluster instead
 record SelectedLog(Optional<String> name, ClusterConnection connection) {
 
-    private static final int AT_ONCE = 32;
-
     static List<SelectedLog> partitions(Topic topic, Proglog cluster) {
         return topic.partitions().stream()
                 .map(log ->
@@ -23,12 +19,6 @@ record SelectedLog(Optional<String> name, ClusterConnection connection) {
                                 Optional.of(log.name()),
                                 new ClusterConnection(log.envelopes(), cluster)))
                 .toList();
-    }
-
-    /// The offsets of `logs`, in their order. Each takes a round trip to a majority, so many are
-    /// asked at once.
-    static Stream<OffsetRange> offsetsOf(List<SelectedLog> logs) {
-        return logs.stream().gather(Gatherers.mapConcurrent(AT_ONCE, SelectedLog::offsets));
     }
 
     OffsetRange offsets() {

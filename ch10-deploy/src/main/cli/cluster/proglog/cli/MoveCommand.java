@@ -14,6 +14,7 @@ import proglog.Deadline;
 import proglog.OutcomeUnknownException;
 import proglog.StandardOutput;
 import proglog.grpc.WaitNotice;
+import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.ListLogsResponse;
@@ -77,8 +78,7 @@ final class MoveCommand extends ClientCommand {
     @Override
     int run(ClusterConnection cluster) throws IOException {
         Logs logs = cluster.cluster().logs();
-        List<LogInfo> asked =
-                names.isEmpty() ? all(logs) : names.stream().map(logs::describe).toList();
+        List<LogInfo> asked = names.isEmpty() ? all(logs) : FanOut.CALLS.map(names, logs::describe);
         if (!names.isEmpty()) {
             Partitions.leftOutBy(logs.list(), names).forEach(this::note);
         }

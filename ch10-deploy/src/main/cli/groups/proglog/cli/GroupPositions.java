@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
@@ -25,14 +26,16 @@ final class GroupPositions {
     /// @param omission is told about logs whose positions are left out
     static Optional<Table> of(Proglog cluster, Consumer<String> omission) {
         List<List<String>> rows = new ArrayList<>();
-        for (LogInfo log : logs(cluster)) {
+        for (var found :
+                FanOut.CALLS.map(logs(cluster), log -> Map.entry(log, positions(cluster, log)))) {
+            LogInfo log = found.getKey();
             if (log.getLeader().isEmpty()) {
                 omission.accept(
                         "the groups' positions in '%s' are left out: it has no leader"
                                 .formatted(log.getName()));
                 continue;
             }
-            positions(cluster, log)
+            found.getValue()
                     .forEach((name, position) -> {
                         if (name.startsWith(PREFIX)) {
                             long lag = PartitionFigures.lag(position, log).orElseThrow();
@@ -66,7 +69,9 @@ final class GroupPositions {
 
     private static Map<String, Long> positions(Proglog cluster, LogInfo log) {
         try {
-            return new ConsumerOffsets(cluster.log(log.getName()).envelopes().channel()).all();
+            return log.getLeader().isEmpty()
+                    ? Map.of()
+                    : new ConsumerOffsets(cluster.log(log.getName()).envelopes().channel()).all();
         } catch (NotPermittedException | IllegalArgumentException _) { // or it is deleted by now
             return Map.of();
         }

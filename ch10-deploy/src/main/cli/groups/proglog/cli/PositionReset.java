@@ -4,8 +4,8 @@ import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import proglog.LogUnavailableException;
@@ -16,6 +16,7 @@ import proglog.grpc.NotPermittedException;
 import proglog.grpc.PastTime;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.loadbalance.FanOut;
 
 /// Moves a consumer or a Kafka consumer group to another place, in one log or in all partitions of
 /// a topic.
@@ -39,34 +40,48 @@ record PositionReset(
     /// Moves the consumer in each of `logs`. Changes nothing unless all of them have `place`.
     List<Move> to(String place, List<SelectedLog> logs) {
         BiFunction<SelectedLog, OffsetRange, Long> finder = finder(place.strip());
-        List<Move> moves = new ArrayList<>();
-        for (SelectedLog log : logs) {
-            OffsetRange there = log.offsets();
-            moves.add(new Move(log, finder.apply(log, there), there));
-        }
-        for (int done = 0; done < moves.size(); done++) {
-            WaitNotice.waitFor(
-                    moves.size() == 1
-                            ? "the reset"
-                            : "the reset in partition %s of %s".formatted(done + 1, moves.size()));
-            try {
-                save(moves.get(done).log(), moves.get(done).position());
-                onChange.run();
-            } catch (RuntimeException failure) {
-                throw after(done, failure);
-            }
-        }
+        List<Move> moves =
+                FanOut.CALLS.map(
+                        logs,
+                        log -> {
+                            OffsetRange there = log.offsets();
+                            return new Move(log, finder.apply(log, there), there);
+                        });
+        changeAll(
+                "the reset",
+                moves,
+                move -> {
+                    save(move.log(), move.position());
+                    return onChange;
+                });
         return moves;
     }
 
-    /// The failure of a command that has already changed the positions in `done` partitions.
-    static RuntimeException after(int done, RuntimeException failure) {
-        return done == 0
-                ? failure
-                : new OutcomeUnknownException(
-                        "only %s of the partitions are done; run the command again: %s"
-                                .formatted(done, failure.getMessage()),
-                        failure);
+    /// Changes a position in each of `partitions`, and says in a failure how many are done. The
+    /// first goes alone, so that a rejection which applies to all changes nothing.
+    ///
+    /// @param change runs on any thread, and returns what the command's thread does afterwards
+    static <P> void changeAll(String what, List<P> partitions, Function<P, Runnable> change) {
+        WaitNotice.waitFor(what);
+        change.apply(partitions.getFirst()).run();
+        AtomicInteger done = new AtomicInteger(1);
+        try {
+            FanOut.CALLS.forEach(
+                    partitions.subList(1, partitions.size()),
+                    change,
+                    report -> {
+                        report.run();
+                        WaitNotice.waitFor(
+                                "%s, which is done in %s of %s partitions"
+                                        .formatted(
+                                                what, done.incrementAndGet(), partitions.size()));
+                    });
+        } catch (RuntimeException failure) {
+            throw new OutcomeUnknownException(
+                    "only %s of the partitions are done; run the command again: %s"
+                            .formatted(done, failure.getMessage()),
+                    failure);
+        }
     }
 
     private static BiFunction<SelectedLog, OffsetRange, Long> finder(String place) {

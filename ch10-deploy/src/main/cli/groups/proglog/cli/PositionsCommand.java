@@ -1,13 +1,13 @@
 package proglog.cli;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -18,6 +18,7 @@ import proglog.StandardOutput;
 import proglog.VisibleText;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.loadbalance.FanOut;
 
 /// `proglog positions`: lists how far each consumer has read, and resets or deletes one.
 @Command(
@@ -109,14 +110,19 @@ final class PositionsCommand extends ClientCommand {
     }
 
     private List<Saved> read(List<SelectedLog> logs) {
-        Set<String> omissions = new TreeSet<>();
-        List<Saved> all = new ArrayList<>();
-        for (SelectedLog log : logs) {
-            var _ = log.offsets(); // waits for a majority, and the next call does not
-            Map<String, Long> positions =
-                    new ConsumerOffsets(channel(log.connection())).available(omissions::add);
-            all.add(new Saved(log, positions, log.offsets())); // later, so no position is ahead
-        }
+        Set<String> omissions = new ConcurrentSkipListSet<>();
+        List<Saved> all =
+                FanOut.CALLS.map(
+                        logs,
+                        log -> {
+                            var _ = log.offsets(); // waits for a majority, and the next call
+                            // does not
+                            Map<String, Long> positions =
+                                    new ConsumerOffsets(channel(log.connection()))
+                                            .available(omissions::add);
+                            // These offsets are later, so no position is ahead of them.
+                            return new Saved(log, positions, log.offsets());
+                        });
         omissions.forEach(this::note);
         return all;
     }
@@ -147,19 +153,21 @@ final class PositionsCommand extends ClientCommand {
     private void delete(String consumer, List<Saved> all, ClusterConnection cluster) {
         List<Saved> found =
                 all.stream().filter(saved -> saved.positions().containsKey(consumer)).toList();
-        for (int done = 0; done < found.size(); done++) {
-            Saved saved = found.get(done);
-            try {
-                cluster.cluster().logs().deletePosition(saved.log().name(), consumer);
-            } catch (RuntimeException failure) {
-                throw PositionReset.after(done, failure);
-            }
-            changed();
-            String where = server.topic().isPresent() ? " in partition " + all.indexOf(saved) : "";
-            note(
-                    "deleted the position of '%s'%s, which was %s"
-                            .formatted(consumer, where, saved.positions().get(consumer)));
-        }
+        PositionReset.changeAll(
+                "the deletion",
+                found,
+                saved -> {
+                    cluster.cluster().logs().deletePosition(saved.log().name(), consumer);
+                    return () -> noteDeleted(consumer, saved, all.indexOf(saved));
+                });
+    }
+
+    private void noteDeleted(String consumer, Saved saved, int partition) {
+        changed();
+        String where = server.topic().isPresent() ? " in partition " + partition : "";
+        note(
+                "deleted the position of '%s'%s, which was %s"
+                        .formatted(consumer, where, saved.positions().get(consumer)));
     }
 
     private void print(Set<String> consumers, List<Saved> all) {

@@ -2,8 +2,10 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.List;
+import java.util.stream.IntStream;
 import proglog.grpc.OffsetsCommand;
+import proglog.loadbalance.FanOut;
 
 /// `proglog offsets`, with a line for each partition of a topic.
 final class TopicOffsetsCommand extends OffsetsCommand {
@@ -22,9 +24,11 @@ final class TopicOffsetsCommand extends OffsetsCommand {
             return;
         }
         try (ClusterConnection cluster = server.cluster()) {
-            AtomicInteger partition = new AtomicInteger();
-            SelectedLog.offsetsOf(server.select(cluster))
-                    .forEachOrdered(its -> out.println(partition.getAndIncrement() + " " + its));
+            List<SelectedLog> logs = server.select(cluster);
+            FanOut.CALLS.forEach(
+                    IntStream.range(0, logs.size()).boxed().toList(),
+                    partition -> partition + " " + logs.get(partition).offsets(),
+                    out::println);
         }
     }
 }

@@ -3,18 +3,20 @@ package proglog.cli;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import proglog.Deadline;
 import proglog.LogRecord;
+import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.grpc.ConsumeOptions;
 import proglog.grpc.ShownRecord;
 import proglog.grpc.WaitNotice;
+import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
@@ -28,14 +30,12 @@ final class TopicPrinter {
     private static final Duration IDLE = Duration.ofMillis(100);
     private static final Duration SAVE_PERIOD = Duration.ofSeconds(1);
 
-    private final Proglog cluster;
     private final Topic topic;
     private final Optional<String> name;
     private final ConsumeOptions options;
 
     /// @param name under which the positions are saved
     TopicPrinter(Proglog cluster, String topic, Optional<String> name, ConsumeOptions options) {
-        this.cluster = cluster;
         this.topic = cluster.topic(topic);
         this.name = name;
         this.options = options;
@@ -44,20 +44,25 @@ final class TopicPrinter {
     void print(boolean readsCommitted, OutputStream out) throws IOException, InterruptedException {
         Topic view = readsCommitted ? topic.readCommitted() : topic;
         ConsumeOptions.Output output = options.output(out);
-        List<OffsetRange> before = name.isPresent() ? List.of() : offsets();
+        List<NamedLog> logs = topic.partitions();
+        List<OffsetRange> before = name.isPresent() ? List.of() : offsets(logs);
         try (TopicConsumer consumer =
                 name.isPresent()
                         ? view.consumer(name.get())
-                        : view.consumer(starts(before, readsCommitted))) {
+                        : view.consumer(starts(logs, before, readsCommitted))) {
             // A saved position may be ahead of an end that was read before it.
-            requireReadable(view, consumer.positions(), name.isPresent() ? offsets() : before);
-            if (!options.follows()) {
+            List<OffsetRange> there = name.isPresent() ? offsets(logs) : before;
+            requireReadable(logs, readsCommitted, consumer.positions(), there);
+            if (!options.follows() && readsCommitted) {
                 consumer.stopAtEnd();
+            } else if (!options.follows()) {
+                consumer.stopAt(there.stream().map(OffsetRange::next).toList());
             }
             try {
                 copy(consumer, output);
             } catch (OffsetOutOfRangeException overtaken) {
-                requireReadable(view, consumer.positions(), offsets()); // names the partition
+                List<NamedLog> now = topic.partitions(); // the check names the partition
+                requireReadable(now, readsCommitted, consumer.positions(), offsets(now));
                 throw overtaken;
             } finally {
                 output.flush();
@@ -65,27 +70,27 @@ final class TopicPrinter {
         }
     }
 
-    private List<OffsetRange> offsets() {
-        return SelectedLog.offsetsOf(SelectedLog.partitions(topic, cluster)).toList();
+    private static List<OffsetRange> offsets(List<NamedLog> logs) {
+        return FanOut.CALLS.map(logs, NamedLog::offsets);
     }
 
-    private List<Long> starts(List<OffsetRange> offsets, boolean readsCommitted)
-            throws InterruptedException {
-        List<Long> starts = new ArrayList<>();
-        long longest = 0;
-        for (NamedLog partition : topic.partitions().subList(0, offsets.size())) {
-            NamedLog view = readsCommitted ? partition.readCommitted() : partition;
-            Proglog log = partition.envelopes();
-            OffsetRange there = offsets.get(starts.size());
-            starts.add(
-                    options.lastRecords().isPresent()
-                            ? Tail.start(
-                                    view.envelopes()::consumer,
-                                    view.offsets(),
-                                    options.lastRecords().get())
-                            : options.start(log.log()).orElse(there.first()));
-            longest = Math.max(longest, there.next());
-        }
+    private static List<Integer> numbers(int partitions) {
+        return IntStream.range(0, partitions).boxed().toList();
+    }
+
+    private List<Long> starts(
+            List<NamedLog> logs, List<OffsetRange> offsets, boolean readsCommitted) {
+        // --tail counts its records by reading them, and gets a millisecond for each.
+        Duration counting =
+                Duration.ofMillis(
+                        Math.clamp(options.lastRecords().orElse(0L), 0, Integer.MAX_VALUE));
+        List<Long> starts =
+                FanOut.CALLS
+                        .allowing(counting)
+                        .map(
+                                numbers(logs.size()),
+                                i -> start(logs.get(i), offsets.get(i), readsCommitted));
+        long longest = offsets.stream().mapToLong(OffsetRange::next).max().orElseThrow();
         // Partitions differ in length, so an offset is a mistake only if it is past all their ends.
         long lowest = Collections.min(starts);
         if (lowest > longest && !options.follows()) {
@@ -94,17 +99,41 @@ final class TopicPrinter {
         return starts;
     }
 
-    private void requireReadable(Topic view, List<Long> positions, List<OffsetRange> offsets) {
-        List<NamedLog> logs = view.partitions();
+    private long start(NamedLog log, OffsetRange there, boolean readsCommitted) {
+        if (options.lastRecords().isEmpty()) {
+            return options.start(log.envelopes().log()).orElse(there.first());
+        }
+        NamedLog view = readsCommitted ? log.readCommitted() : log;
+        try {
+            return Tail.start(
+                    view.envelopes()::consumer,
+                    readsCommitted ? view.offsets() : there,
+                    options.lastRecords().get());
+        } catch (InterruptedException interrupt) {
+            Thread.currentThread().interrupt();
+            throw new LogUnavailableException("interrupted while counting records", interrupt);
+        }
+    }
+
+    private void requireReadable(
+            List<NamedLog> logs,
+            boolean readsCommitted,
+            List<Long> positions,
+            List<OffsetRange> offsets) {
         int count = Math.min(positions.size(), offsets.size()); // the topic may have grown
+        // A committed reader does not miss aborted records.
+        List<Long> firsts =
+                FanOut.CALLS.map(
+                        numbers(count),
+                        i ->
+                                readsCommitted && positions.get(i) < offsets.get(i).first()
+                                        ? logs.get(i).readCommitted().offsets().first()
+                                        : offsets.get(i).first());
         for (int partition = 0; partition < count; partition++) {
             NamedLog log = logs.get(partition);
             long position = positions.get(partition);
-            OffsetRange there = offsets.get(partition);
-            if (position < there.first()) { // a committed reader does not miss aborted records
-                long first = log.offsets().first();
-                there = new OffsetRange(Math.min(first, there.next()), there.next());
-            }
+            long next = offsets.get(partition).next();
+            OffsetRange there = new OffsetRange(Math.min(firsts.get(partition), next), next);
             if (position < there.first() || (name.isPresent() && position > there.next())) {
                 var outside = new OffsetOutOfRangeException(position, there);
                 throw name.isPresent()

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import proglog.LogUnavailableException;
+import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogInfo;
@@ -291,6 +292,9 @@ final class TopicCommands {
             })
     private static final class Delete extends TopicChangeCommand {
 
+        // The changes of the catalogue take turns, so more would only wait there.
+        private static final FanOut DELETIONS = FanOut.CALLS.atMost(8);
+
         @Mixin private TopicNames.Existing names = new TopicNames.Existing();
 
         @Option(
@@ -313,7 +317,8 @@ final class TopicCommands {
         List<Step> plan(Proglog cluster) throws IOException {
             if (discardsOffsets || names.words().equals(List.of(GROUPS))) {
                 requireGroups(names.words()); // without the option, Logs.delete says what is lost
-                return List.of(new Step(GROUPS, () -> delete(cluster.logs(), GROUPS, List.of())));
+                return List.of(
+                        new Step(GROUPS, () -> delete(cluster.logs(), GROUPS, List.of()).run()));
             }
             List<Step> steps = new ArrayList<>();
             for (Map.Entry<String, List<LogInfo>> topic :
@@ -324,7 +329,8 @@ final class TopicCommands {
                 steps.add(
                         new Step(
                                 topic.getKey(),
-                                () -> delete(cluster.logs(), topic.getKey(), topic.getValue())));
+                                () -> delete(cluster.logs(), topic.getKey(), topic.getValue()),
+                                Optional.of(DELETIONS)));
             }
             return steps;
         }
@@ -341,14 +347,17 @@ final class TopicCommands {
             }
         }
 
-        private void delete(Logs logs, String topic, List<LogInfo> partitions) {
+        private Runnable delete(Logs logs, String topic, List<LogInfo> partitions) {
             perform(
                     "the deletion of '%s'".formatted(topic),
                     "topic list",
                     discardsOffsets ? logs::discardGroupOffsets : () -> logs.delete(topic));
-            changed();
-            out().println("deleted " + topic);
-            partitions.forEach(partition -> LogTables.survivors(partition).ifPresent(this::note));
+            return () -> {
+                changed();
+                out().println("deleted " + topic);
+                partitions.forEach(
+                        partition -> LogTables.survivors(partition).ifPresent(this::note));
+            };
         }
     }
 }

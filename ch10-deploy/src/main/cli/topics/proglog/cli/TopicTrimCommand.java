@@ -5,9 +5,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -19,9 +20,9 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.grpc.LogPlace;
 import proglog.grpc.WaitNotice;
+import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
 import proglog.loadbalance.Proglog;
-import proglog.logs.v1.LogInfo;
 
 /// `proglog topic trim`: what Kafka's DeleteRecords does, in all partitions.
 @Command(
@@ -40,6 +41,14 @@ import proglog.logs.v1.LogInfo;
 final class TopicTrimCommand extends TopicChangeCommand {
 
     private static final Set<String> END = Set.of("end", "next", "latest", "-1");
+
+    /// A partition that has the offsets `there`, and is to begin at `first`.
+    private record Trim(String topic, int partition, String log, OffsetRange there, long first) {
+
+        boolean deletes() {
+            return first > there.first();
+        }
+    }
 
     @Mixin private TopicNames.Existing names = new TopicNames.Existing();
 
@@ -72,41 +81,52 @@ final class TopicTrimCommand extends TopicChangeCommand {
     List<Step> plan(Proglog cluster) throws IOException {
         ToLongBiFunction<String, OffsetRange> finder = finder(cluster, place.strip());
         Logs logs = cluster.logs();
-        List<Step> steps = new ArrayList<>();
+        List<Supplier<Trim>> lookUps = new ArrayList<>();
+        select(names, logs)
+                .forEach((topic, all) -> {
+                    for (int partition : partitions(topic, all.size())) {
+                        String log = all.get(partition).getName();
+                        lookUps.add(() -> {
+                            OffsetRange there = offsets(logs, log, name(topic, partition));
+                            long first = Math.max(there.first(), finder.applyAsLong(log, there));
+                            return new Trim(topic, partition, log, there, first);
+                        });
+                    }
+                });
+        WaitNotice.waitFor("the offsets of the partitions");
+        List<Trim> trims = FanOut.CALLS.map(lookUps, Supplier::get);
         Table table = new Table("topic", "partition", "offsets", "deletes");
-        boolean deletes = false;
-        for (Map.Entry<String, List<LogInfo>> topic : select(names, logs).entrySet()) {
-            for (int partition : partitions(topic.getKey(), topic.getValue().size())) {
-                String log = topic.getValue().get(partition).getName();
-                String name = "partition %s of %s".formatted(partition, topic.getKey());
-                OffsetRange there = offsets(logs, log, name);
-                long first = Math.max(there.first(), finder.applyAsLong(log, there));
-                if (first > there.next()) {
-                    note("nothing is deleted, because %s is too short".formatted(name));
-                    throw new OffsetOutOfRangeException(first, there);
-                }
-                deletes |= first > there.first();
-                table.add(
-                        List.of(
-                                topic.getKey(),
-                                String.valueOf(partition),
-                                there.toString(),
-                                first > there.first()
-                                        ? new OffsetRange(there.first(), first).toString()
-                                        : "-"));
-                steps.add(new Step(log, () -> trim(logs, log, name, there, first, topic.getKey())));
-            }
-        }
-        if (deletes && !isConfirmed) {
+        trims.forEach(trim -> table.add(checkedRow(trim)));
+        if (trims.stream().anyMatch(Trim::deletes) && !isConfirmed) {
             table.print(out());
             throw new IOException("to delete these records permanently, add --yes");
         }
-        return steps;
+        return trims.stream()
+                .map(one -> new Step(one.log(), () -> trim(logs, one), Optional.of(FanOut.CALLS)))
+                .toList();
+    }
+
+    private static String name(String topic, int partition) {
+        return "partition %s of %s".formatted(partition, topic);
+    }
+
+    private List<String> checkedRow(Trim trim) {
+        OffsetRange there = trim.there();
+        if (trim.first() > there.next()) {
+            note(
+                    "nothing is deleted, because %s is too short"
+                            .formatted(name(trim.topic(), trim.partition())));
+            throw new OffsetOutOfRangeException(trim.first(), there);
+        }
+        return List.of(
+                trim.topic(),
+                String.valueOf(trim.partition()),
+                there.toString(),
+                trim.deletes() ? new OffsetRange(there.first(), trim.first()).toString() : "-");
     }
 
     // A trim without effect fails as the real one would, and the leader responds to it.
     private static OffsetRange offsets(Logs logs, String log, String name) {
-        WaitNotice.waitFor("the offsets of " + name);
         try {
             return logs.trim(log, 0);
         } catch (IllegalArgumentException rejected) {
@@ -141,16 +161,18 @@ final class TopicTrimCommand extends TopicChangeCommand {
         return chosen.isEmpty() ? IntStream.range(0, count).boxed().toList() : List.copyOf(chosen);
     }
 
-    private void trim(
-            Logs logs, String log, String name, OffsetRange before, long first, String topic) {
+    private Runnable trim(Logs logs, Trim trim) {
+        String name = name(trim.topic(), trim.partition());
         OffsetRange left =
                 change(
                         "the trim of " + name,
-                        "topic describe " + topic,
-                        () -> logs.trim(log, first));
-        if (first > before.first()) {
-            changed();
-        }
-        out().println("%s has the offsets %s".formatted(name, left));
+                        "topic describe " + trim.topic(),
+                        () -> logs.trim(trim.log(), trim.first()));
+        return () -> {
+            if (trim.deletes()) {
+                changed();
+            }
+            out().println("%s has the offsets %s".formatted(name, left));
+        };
     }
 }
