@@ -6,8 +6,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /// Takes the failures of work for which no caller waits. Thread-safe.
 ///
@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /// failure. The counts belong to the process, as the server log and Raft's threads do.
 public final class BackgroundFailures {
 
-    private static final Logger logger = LoggerFactory.getLogger(BackgroundFailures.class);
+    // This package needs only the JDK. A node passes these lines on to its server log.
+    private static final Logger logger = Logger.getLogger(BackgroundFailures.class.getName());
     private static final Duration QUIET = Duration.ofMinutes(1);
     private static final Map<String, Long> COUNTS = new ConcurrentHashMap<>();
     private static final Map<String, Deadline> WARNED = new ConcurrentHashMap<>();
@@ -42,7 +43,7 @@ public final class BackgroundFailures {
                         || failure instanceof ExecutionException)) {
             report(task, cause);
         } else if (isExpected(failure)) {
-            logger.debug("the background task {} has not succeeded", task, failure);
+            logger.log(Level.FINE, failure, () -> "the background task " + task + " must retry");
         } else {
             warn(name(task), failure);
         }
@@ -79,11 +80,11 @@ public final class BackgroundFailures {
         long count = COUNTS.merge(task, 1L, Long::sum);
         WARNED.values().removeIf(Deadline::hasPassed);
         if (WARNED.putIfAbsent(task + failure.getClass(), Deadline.after(QUIET)) == null) {
-            logger.warn(
-                    "the background task {} has failed unexpectedly (failure {}; similar ones are"
-                            + " only counted for a minute)",
-                    task,
-                    count,
+            logger.log(
+                    Level.WARNING,
+                    ("the background task %s has failed unexpectedly (failure %s; similar ones are"
+                                    + " only counted for a minute)")
+                            .formatted(task, count),
                     failure);
         }
     }

@@ -5,16 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AutoClose;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class BackgroundFailuresTest {
 
-    @AutoClose
-    private final LoggedLines logged = LoggedLines.of(BackgroundFailures.class.getName());
+    private final Logger logger = Logger.getLogger(BackgroundFailures.class.getName());
+    private final List<java.util.logging.LogRecord> logged = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void listen() {
+        logger.setFilter(logged::add);
+    }
+
+    @AfterEach
+    void stopListening() {
+        logger.setFilter(null);
+    }
 
     private List<String> linesOf(String task) {
-        return logged.lines().stream().filter(line -> line.contains(task)).toList();
+        return logged.stream()
+                .filter(line -> line.getMessage().contains(task))
+                .map(line -> line.getLevel() + " " + line.getThrown().getClass().getSimpleName())
+                .toList();
     }
 
     @Test
@@ -30,11 +46,8 @@ final class BackgroundFailuresTest {
                 "buggy", new CompletionException(new CorruptLogException("a bit")));
 
         assertThat(BackgroundFailures.counts()).containsEntry("buggy", 11L);
-        assertThat(linesOf("buggy")).hasSize(2).allMatch(line -> line.startsWith("WARN"));
-        assertThat(logged.lines())
-                .contains(
-                        "stack trace of java.lang.ArithmeticException",
-                        "stack trace of proglog.CorruptLogException");
+        assertThat(linesOf("buggy"))
+                .containsExactly("WARNING ArithmeticException", "WARNING CorruptLogException");
     }
 
     @Test
