@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import proglog.Deadline;
 
 /// Holds back the proposals of all Raft groups of a node for a moment. Thread-safe.
 ///
@@ -18,6 +19,7 @@ final class ProposalGate {
 
     private final Executor workers;
     private final List<Line> waiting = new ArrayList<>(); // guarded by this
+    private Deadline opening = Deadline.never(); // the same
     private volatile int holds; // written under this
 
     /// @param workers pass on the proposals that were held
@@ -25,14 +27,22 @@ final class ProposalGate {
         this.workers = workers;
     }
 
-    /// Closes the gate until the result is run, and for `limit` at most.
+    /// Closes the gate until the result is run, and for `limit` at most. The limit of the hold that
+    /// has closed the gate binds those that join it, or else a chain of backups would never open
+    /// it.
     Runnable hold(Duration limit) {
-        add(1);
+        long nanos = close(limit).remainingNanos();
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         var _ =
-                end.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS)
+                end.completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS)
                         .thenRun(() -> add(-1).forEach(line -> workers.execute(line::drain)));
         return () -> end.complete(true);
+    }
+
+    private synchronized Deadline close(Duration limit) {
+        opening = holds == 0 ? Deadline.after(limit) : opening;
+        add(1);
+        return opening.atMost(limit);
     }
 
     // Returns the lines that may go on.

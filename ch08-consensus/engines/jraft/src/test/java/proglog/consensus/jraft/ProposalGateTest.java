@@ -49,6 +49,18 @@ final class ProposalGateTest {
     }
 
     @Test
+    void aSecondHoldDoesNotProlongTheFirst() {
+        ProposalGate gate = new ProposalGate(Runnable::run);
+        ProposalGate.Line line = gate.line();
+        var _ = gate.hold(Duration.ofMillis(200));
+        line.pass(() -> proposed.add("held"));
+        var _ = gate.hold(LONG);
+
+        Background.until(() -> !proposed.isEmpty());
+        assertThat(proposed).containsExactly("held");
+    }
+
+    @Test
     void anAbandonedHoldEndsAtItsLimit() {
         ProposalGate gate = new ProposalGate(Runnable::run);
         var _ = gate.hold(Duration.ofMillis(20));
