@@ -80,14 +80,17 @@ final class MomentSearch {
             return Map.copyOf(pins);
         }
         Duration hold = Duration.ZERO;
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        Deadline excused = Deadline.after(patience); // rounds fail while topics come and go
+        for (int attempts = 0; attempts < ATTEMPTS; ) {
             long began = System.nanoTime();
             if (isStill(Deadline.after(ROUND))) {
                 return Map.copyOf(pins);
             } else if (!failures.isEmpty()) {
                 pinAll();
+                attempts += excused.hasPassed() ? 1 : 0;
                 continue;
             }
+            attempts++;
             hold = nextHold(hold, Duration.ofNanos(System.nanoTime() - began));
             if (settles(hold)) {
                 return Map.copyOf(pins);

@@ -33,6 +33,7 @@ final class MomentSearchTest {
         private Set<Long> leaderless = Set.of();
         private int leaks; // how many more commits get past a hold
         private int failingHolds; // so many holds end before their first round has
+        private int failingRounds; // so many rounds of all logs lack the last one
         private int holds;
         private boolean isHeld;
 
@@ -74,6 +75,10 @@ final class MomentSearchTest {
                 } else {
                     round.pins().put(log, new Pin("a", 0, indexes.getOrDefault(log, 0L)));
                 }
+            }
+            if (logs.size() == indexes.size() && failingRounds-- > 0) {
+                round.pins().remove(order.getLast());
+                round.failures().put(order.getLast(), "it has no leader yet");
             }
             return round;
         }
@@ -123,6 +128,14 @@ final class MomentSearchTest {
 
             assertThat(cluster.moments).as("seed %s", seed).contains(found);
         }
+    }
+
+    @Test
+    void roundsThatHoldNoClientMayFailOften() {
+        Simulated cluster = new Simulated(1, 5);
+        cluster.failingRounds = 20;
+
+        assertThat(new MomentSearch(cluster, Duration.ofHours(1)).find()).hasSize(5);
     }
 
     @Test
