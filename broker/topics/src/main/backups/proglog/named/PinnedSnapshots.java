@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -218,7 +219,7 @@ final class PinnedSnapshots extends BackupCallsGrpc.BackupCallsImplBase {
                 makeRoom(OrphanedFiles.bytes(root));
             }
         } catch (IOException failure) {
-            logger.warn("a snapshot in {} cannot be deleted: {}", root, failure.toString());
+            BackgroundFailures.report("logs-pinned", failure);
         }
     }
 
@@ -226,7 +227,13 @@ final class PinnedSnapshots extends BackupCallsGrpc.BackupCallsImplBase {
     private void deleteDiscarded() throws IOException {
         while (!discarded.isEmpty()
                 && backups.values().stream().noneMatch(BackupShare::isHolding)) {
-            discarded.remove().delete();
+            PinnedSnapshot snapshot = discarded.remove();
+            try {
+                snapshot.delete();
+            } catch (IOException failure) {
+                discarded.add(snapshot); // behind the others
+                throw failure;
+            }
         }
     }
 
