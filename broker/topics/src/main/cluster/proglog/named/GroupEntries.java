@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import proglog.Deadline;
+import proglog.consensus.Share;
 import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Registry;
 
@@ -12,6 +13,8 @@ import proglog.named.v1.Registry;
 record GroupEntries(RegistryEditor registry) {
 
     static final int MAX_GROUPS = 5000;
+
+    private static final Share FAMILY = new Share(6);
 
     /// Returns `all` after `change` has edited the chosen settings of `group`. Unless it
     /// `onlyChecks`, it first makes the cluster use the format for that.
@@ -33,14 +36,27 @@ record GroupEntries(RegistryEditor registry) {
         if (chosen.isEmpty()) {
             return all.toBuilder().removeGroups(group).build();
         }
-        if (!all.containsGroups(group) && all.getGroupsCount() >= MAX_GROUPS) {
-            throw Rejection.failedPrecondition(
-                    ("%s groups have settings, which is the limit: delete those of abandoned groups"
-                                    + " with kafka-configs --delete-config")
-                            .formatted(MAX_GROUPS));
+        if (!all.containsGroups(group)) {
+            requireRoom(all, Share.family(group));
         }
         return all.toBuilder()
                 .putGroups(group, GroupEntry.newBuilder().putAllSettings(chosen).build())
                 .build();
+    }
+
+    private static void requireRoom(Registry all, String family) {
+        long own =
+                all.getGroupsMap().keySet().stream()
+                        .map(Share::family)
+                        .filter(family::equals)
+                        .count();
+        long others = all.getGroupsCount() - own;
+        if (all.getGroupsCount() >= MAX_GROUPS
+                || own >= Math.max(1, FAMILY.of(MAX_GROUPS, others))) {
+            throw Rejection.failedPrecondition(
+                    ("%s groups named like '%s' and %s others have settings, which is the limit:"
+                         + " delete those of abandoned groups with kafka-configs --delete-config")
+                            .formatted(own, family, others));
+        }
     }
 }

@@ -15,6 +15,19 @@ final class GroupEntriesTest {
     }
 
     @Test
+    void aProgramThatMakesUpNamesLeavesRoomForOthers() {
+        Registry.Builder all = Registry.newBuilder();
+        for (int group = 1; group < 3750; group++) {
+            all.putGroups(
+                    "job-" + group, GroupEntry.newBuilder().putSettings("timeout", "1").build());
+        }
+        Registry full = set(all.build(), "job-3750");
+
+        assertThatThrownBy(() -> set(full, "job-3751")).hasMessageContaining("'job-#'");
+        assertThat(set(full, "billing").getGroupsMap()).containsKey("billing");
+    }
+
+    @Test
     void atTheLimitAGroupMayStillChangeOrDeleteItsSettings() {
         Registry.Builder all = Registry.newBuilder();
         for (int group = 0; group < GroupEntries.MAX_GROUPS; group++) {
