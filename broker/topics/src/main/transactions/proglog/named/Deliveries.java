@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,9 @@ import proglog.named.v1.TransactionState;
 /// it has. Thread-safe.
 final class Deliveries {
 
-    private static final FanOut MARKERS = FanOut.CALLS.atMost(64);
+    private static final int WIDTH = 64;
+    private static final FanOut MARKERS = FanOut.CALLS.atMost(WIDTH);
+    private static final Duration FIRST_TURN = Duration.ofMillis(500);
     private static final Duration ATTEMPTS = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(25);
 
@@ -59,17 +62,26 @@ final class Deliveries {
                 () -> deliverAll(requests), Thread.ofVirtual().name("log-marker")::start);
     }
 
-    // A partition that is down must not keep the marker from the later ones.
+    // A partition that is down must not keep the marker from the later ones, so if any has to
+    // wait for its turn, each gets a short one first.
     private void deliverAll(List<EndRequest> requests) {
-        for (Optional<RuntimeException> failure : MARKERS.map(requests, this::deliver)) {
+        Set<EndRequest> left = new LinkedHashSet<>(requests);
+        if (requests.size() > WIDTH) {
+            MARKERS.forEach(
+                    requests,
+                    one -> Optional.of(one).filter(_ -> deliver(one, FIRST_TURN).isEmpty()),
+                    delivered -> delivered.ifPresent(left::remove));
+        }
+        for (Optional<RuntimeException> failure :
+                MARKERS.map(List.copyOf(left), one -> deliver(one, ATTEMPTS))) {
             if (failure.isPresent()) {
                 throw failure.get();
             }
         }
     }
 
-    private Optional<RuntimeException> deliver(EndRequest request) {
-        Deadline deadline = Deadline.after(ATTEMPTS);
+    private Optional<RuntimeException> deliver(EndRequest request, Duration turn) {
+        Deadline deadline = Deadline.after(turn);
         while (true) {
             try {
                 partitions.accept(request, deadline);
