@@ -67,12 +67,15 @@ record ReplicasApi(Topics topics) {
                 Deadline.after(
                         Duration.ofMillis(
                                 Math.clamp(request.timeoutMs(), 0, Limits.IDLE.toMillis())));
-        await(FanOut.CALLS.map(needed, this::start), deadline);
+        await(FanOut.CALLS.map(needed, one -> start(one, deadline)), deadline);
         return response;
     }
 
-    private Election start(Election election) {
-        topics.admin().electPreferredLeader(election.partition());
+    // After the deadline, a leader is left to hand over by itself.
+    private Election start(Election election, Deadline deadline) {
+        if (!deadline.hasPassed()) {
+            topics.admin().electPreferredLeader(election.partition());
+        }
         return election;
     }
 
