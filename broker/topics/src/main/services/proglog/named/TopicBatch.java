@@ -29,6 +29,7 @@ public final class TopicBatch {
     private final Edits<RegistryDraft> groups;
     private final FutureTask<?> refresh;
     private final FutureTask<?> preparation;
+    private boolean mayAdopt; // a topic, whose leaders must say that it is empty
 
     // After a commit, the effects of the successful items fill in the fields below them.
     private final List<Runnable> effects = new ArrayList<>();
@@ -87,6 +88,7 @@ public final class TopicBatch {
             };
         }
         boolean existed = node.catalogue().find(asked.topic()).isPresent();
+        mayAdopt |= existed && asked.from() == 0;
         return add(
                 asked.topic(),
                 draft -> draft.create(asked),
@@ -157,7 +159,7 @@ public final class TopicBatch {
             return;
         }
         try {
-            changes.commit(edits, deadline);
+            changes.commit(edits, mayAdopt, deadline);
         } finally {
             awaitEffects();
         }

@@ -41,8 +41,9 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
         return new TopicBatch(this, false, deadline, Optional.empty());
     }
 
-    void commit(List<Edit<TopicDraft, ?>> edits, Deadline deadline) {
-        if (calls.isEmpty()) {
+    /// @param mayWait whether an edit may wait for a partition, and so must delay no other call
+    void commit(List<Edit<TopicDraft, ?>> edits, boolean mayWait, Deadline deadline) {
+        if (calls.isEmpty() || mayWait) {
             converge(edits, deadline);
             return;
         }
