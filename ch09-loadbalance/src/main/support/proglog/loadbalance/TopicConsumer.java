@@ -19,8 +19,9 @@ import proglog.LogUnavailableException;
 /// but any thread may close it.
 ///
 /// The partitions that have records take turns, so a busy or unavailable partition does not delay
-/// the others. A partition that is added later is read from its first record. Reading begins with
-/// the first call of [#next] or [#poll].
+/// the others. A consumer with an end opens 32 partitions at a time, and an unavailable one keeps
+/// its place among them for a second. A partition that is added later is read from its first
+/// record. Reading begins with the first call of [#next] or [#poll].
 public final class TopicConsumer implements AutoCloseable {
 
     private static final Duration CHECK_PERIOD = Duration.ofMillis(100);
