@@ -41,8 +41,13 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
                     group.groupId(),
                     Reauthorization.onAnyThread(() -> fetch(group, asked.requireStable(), caller)));
         }
+        // A consumer's rejection reaches the server log only from the connection's thread.
+        var parts = List.copyOf(groups.values());
         return new OffsetFetchResponseData()
-                .setGroups(FanOut.CALLS.map(List.copyOf(groups.values()), Supplier::get));
+                .setGroups(
+                        parts.size() == 1
+                                ? List.of(parts.getFirst().get())
+                                : FanOut.CALLS.map(parts, Supplier::get));
     }
 
     // The library converts to and from the last version that has one group.
