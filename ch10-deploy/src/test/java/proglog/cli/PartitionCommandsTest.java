@@ -293,6 +293,24 @@ final class PartitionCommandsTest {
     }
 
     @Test
+    void topicsThatChangeTogetherAreReportedInTheirOrder() {
+        assertThat(lines("topic create m3 m2 single m1 --if-not-exists"))
+                .containsExactly(
+                        "created m3 with 1 partition",
+                        "created m2 with 1 partition",
+                        "single exists already, and is unchanged",
+                        "created m1 with 1 partition");
+        assertThat(lines("topic grow m3 m2 m1 --num 1"))
+                .containsSubsequence(
+                        "m3 has 2 partitions", "m2 has 2 partitions", "m1 has 2 partitions");
+        assertThat(lines("topic configure m3 m2 m1 --retain-age 1d"))
+                .map(line -> line.split(" keeps ")[0])
+                .containsExactly("m3", "m2", "m1");
+        assertThat(lines("topic delete m3 m2 m1 --yes"))
+                .containsExactly("deleted m3", "deleted m2", "deleted m1");
+    }
+
+    @Test
     void severalTopicsAreCheckedTogetherAndAPartialResultIsNoSuccess() {
         assertFails("topic create first single second -p 2", 3, "only 2 of 3 changes are done");
         lines("a\n", "produce --log second:1");

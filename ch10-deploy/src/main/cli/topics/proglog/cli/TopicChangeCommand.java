@@ -28,19 +28,7 @@ abstract class TopicChangeCommand extends ClientCommand {
     /// @param name of the topic, or of the partition's log
     /// @param change returns what prints its result, which runs on the command's thread
     /// @param fanOut runs such steps together; empty if each needs the command's thread
-    record Step(String name, Supplier<Runnable> change, Optional<FanOut> fanOut) {
-
-        /// A step that runs alone, and prints its own progress and result.
-        Step(String name, Runnable change) {
-            this(
-                    name,
-                    () -> {
-                        change.run();
-                        return () -> {};
-                    },
-                    Optional.empty());
-        }
-    }
+    record Step(String name, Supplier<Runnable> change, Optional<FanOut> fanOut) {}
 
     private final AtomicInteger done = new AtomicInteger();
     private final List<RuntimeException> failures = new ArrayList<>();

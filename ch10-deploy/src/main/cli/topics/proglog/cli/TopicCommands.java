@@ -39,6 +39,9 @@ final class TopicCommands {
     static final String EXAMPLES = "%nExamples:%n";
     static final String GROUPS = "kafka:groups";
 
+    // A creation gives up if its topic makes no progress, so it must not queue behind many others.
+    private static final int CREATED_TOGETHER = 256; // partitions
+
     private TopicCommands() {}
 
     static CommandLine commandLine(CommandContext context) {
@@ -57,6 +60,12 @@ final class TopicCommands {
         if (!names.equals(List.of(GROUPS))) {
             throw new IllegalArgumentException("--discard-group-offsets is only for " + GROUPS);
         }
+    }
+
+    // Empty for wide topics, each of which shows its own progress.
+    private static Optional<FanOut> creations(int partitionsOfEach) {
+        int topics = CREATED_TOGETHER / Math.max(1, partitionsOfEach);
+        return topics > 1 ? Optional.of(FanOut.CALLS.atMost(topics)) : Optional.empty();
     }
 
     private static String partitions(long count) {
@@ -111,7 +120,11 @@ final class TopicCommands {
                 checkReplicas(cluster);
             }
             return names.words().stream()
-                    .map(topic -> new Step(topic, () -> create(cluster.logs(), topic)))
+                    .map(topic ->
+                            new Step(
+                                    topic,
+                                    () -> create(cluster.logs(), topic),
+                                    creations(partitions)))
                     .toList();
         }
 
@@ -151,16 +164,18 @@ final class TopicCommands {
             }
         }
 
-        private void create(Logs logs, String topic) {
+        private Runnable create(Logs logs, String topic) {
             int count = partitions == DEFAULT ? 1 : partitions;
             if (options.create(logs, topic, count, "topic describe " + topic).isEmpty()) {
-                changed();
-                out().println("created %s with %s".formatted(topic, partitions(count)));
-                if (replicas != DEFAULT) {
-                    noteReplicas(logs, topic);
-                }
+                return () -> {
+                    changed();
+                    out().println("created %s with %s".formatted(topic, partitions(count)));
+                    if (replicas != DEFAULT) {
+                        noteReplicas(logs, topic);
+                    }
+                };
             } else if (mayExist) {
-                out().println("%s exists already, and is unchanged".formatted(topic));
+                return () -> out().println("%s exists already, and is unchanged".formatted(topic));
             } else {
                 throw new IllegalArgumentException(
                         "there is a topic '%1$s' already; see ./proglog topic describe %1$s"
@@ -197,13 +212,20 @@ final class TopicCommands {
         List<Step> plan(Proglog cluster) throws IOException {
             options.check();
             return select(names, cluster.logs()).keySet().stream()
-                    .map(topic -> new Step(topic, () -> configure(cluster.logs(), topic)))
+                    .map(topic ->
+                            new Step(
+                                    topic,
+                                    () -> configure(cluster.logs(), topic),
+                                    Optional.of(FanOut.CALLS)))
                     .toList();
         }
 
-        private void configure(Logs logs, String topic) {
-            options.apply(logs, topic, "topic describe " + topic).forEach(out()::println);
-            changed();
+        private Runnable configure(Logs logs, String topic) {
+            List<String> lines = options.apply(logs, topic, "topic describe " + topic);
+            return () -> {
+                lines.forEach(out()::println);
+                changed();
+            };
         }
     }
 
@@ -252,11 +274,12 @@ final class TopicCommands {
                             steps.add(
                                     new Step(
                                             topic,
-                                            () -> grow(cluster.logs(), topic, logs.size()))));
+                                            () -> grow(cluster.logs(), topic, logs.size()),
+                                            creations(total.or(() -> added).orElseThrow()))));
             return steps;
         }
 
-        private void grow(Logs logs, String topic, int present) {
+        private Runnable grow(Logs logs, String topic, int present) {
             int more = added.orElseGet(() -> total.orElseThrow() - present);
             if (more < 1) {
                 throw new IllegalArgumentException(
@@ -271,11 +294,13 @@ final class TopicCommands {
                         "another client has just added partitions to '%1$s'; see ./proglog topic describe %1$s"
                                 .formatted(topic));
             }
-            changed();
-            out().println("%s has %s".formatted(topic, partitions(present + more)));
-            note(
-                    "many keys of '%s' now map to other partitions, so a consumer may read a key's new records before its old ones"
-                            .formatted(topic));
+            return () -> {
+                changed();
+                out().println("%s has %s".formatted(topic, partitions(present + more)));
+                note(
+                        "many keys of '%s' now map to other partitions, so a consumer may read a key's new records before its old ones"
+                                .formatted(topic));
+            };
         }
     }
 
@@ -291,9 +316,6 @@ final class TopicCommands {
                 "  ./proglog topic delete --regex 'test-.*' --if-exists --yes"
             })
     private static final class Delete extends TopicChangeCommand {
-
-        // The changes of the catalogue take turns, so more would only wait there.
-        private static final FanOut DELETIONS = FanOut.CALLS.atMost(8);
 
         @Mixin private TopicNames.Existing names = new TopicNames.Existing();
 
@@ -318,7 +340,10 @@ final class TopicCommands {
             if (discardsOffsets || names.words().equals(List.of(GROUPS))) {
                 requireGroups(names.words()); // without the option, Logs.delete says what is lost
                 return List.of(
-                        new Step(GROUPS, () -> delete(cluster.logs(), GROUPS, List.of()).run()));
+                        new Step(
+                                GROUPS,
+                                () -> delete(cluster.logs(), GROUPS, List.of()),
+                                Optional.empty()));
             }
             List<Step> steps = new ArrayList<>();
             for (Map.Entry<String, List<LogInfo>> topic :
@@ -330,7 +355,7 @@ final class TopicCommands {
                         new Step(
                                 topic.getKey(),
                                 () -> delete(cluster.logs(), topic.getKey(), topic.getValue()),
-                                Optional.of(DELETIONS)));
+                                Optional.of(FanOut.CALLS)));
             }
             return steps;
         }
