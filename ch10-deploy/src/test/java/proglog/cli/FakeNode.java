@@ -199,6 +199,9 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     }
 
     private LogInfo withEnd(LogInfo log) {
+        if (log.getLeader().isEmpty() && log.getCopiesCount() == 0) {
+            return log; // no replica reports an end
+        }
         return log.toBuilder().setNext(records(log.getName()).offsets().next()).build();
     }
 
