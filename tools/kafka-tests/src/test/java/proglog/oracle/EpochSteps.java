@@ -57,6 +57,7 @@ final class EpochSteps {
     private final String group;
     private final Map<String, Member> members = new HashMap<>(); // also former ones, by name
     private final Set<String> rejected = new HashSet<>(); // their epochs may be stale
+    private final Map<String, Set<String>> granted = new HashMap<>(); // by Kafka, by member id
     private String state = "";
     private int processes;
 
@@ -138,15 +139,41 @@ final class EpochSteps {
         if (story.differences.include("heartbeats")) {
             ignored.add("heartbeatIntervalMs");
         }
-        if (request.topicPartitions() == null && story.differences.include("lost responses")) {
-            ignored.add("assignment");
-        }
         return (ConsumerGroupHeartbeatResponseData)
                 story.play(
                         request,
                         story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT),
                         "",
+                        (kafka, node) ->
+                                excuseRepetition(
+                                        request,
+                                        (ConsumerGroupHeartbeatResponseData) kafka,
+                                        (ConsumerGroupHeartbeatResponseData) node),
                         ignored.toArray(String[]::new));
+    }
+
+    // A member that acknowledges nothing may be told again of partitions that Kafka has given it.
+    private void excuseRepetition(
+            ConsumerGroupHeartbeatRequestData request,
+            ConsumerGroupHeartbeatResponseData kafka,
+            ConsumerGroupHeartbeatResponseData node) {
+        Set<String> given = granted.computeIfAbsent(request.memberId(), _ -> new HashSet<>());
+        given.addAll(partitions(kafka));
+        if (request.topicPartitions() == null
+                && node.assignment() != null
+                && partitions(node).containsAll(partitions(kafka))
+                && given.containsAll(partitions(node))
+                && story.differences.include("lost responses")) {
+            node.setAssignment(kafka.assignment());
+        }
+    }
+
+    private static List<String> partitions(ConsumerGroupHeartbeatResponseData response) {
+        return Stream.ofNullable(response.assignment())
+                .flatMap(all -> all.topicPartitions().stream())
+                .flatMap(topic ->
+                        topic.partitions().stream().map(index -> topic.topicId() + ":" + index))
+                .toList();
     }
 
     private Member newcomer(String name) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -107,8 +108,19 @@ final class Story implements AutoCloseable {
     /// The same with a `remark` on what the request's fields do not show, and without comparing the
     /// `ignored` fields of the response.
     ApiMessage play(ApiMessage request, int version, String remark, String... ignored) {
+        return play(request, version, remark, (_, _) -> {}, ignored);
+    }
+
+    /// The same, but `excuse` first gets Kafka's response and the node's, and may remove one of the
+    /// [Differences] from the node's.
+    ApiMessage play(
+            ApiMessage request,
+            int version,
+            String remark,
+            BiConsumer<ApiMessage, ApiMessage> excuse,
+            String... ignored) {
         Sent sent = send(request, version, remark, kafka.shared(), node.shared(), _ -> {});
-        ApiMessage response = compare(sent, ignored);
+        ApiMessage response = compare(sent, excuse, ignored);
         if (!QUERIES.contains(sent.api)) {
             if (sent.api.forwardable) { // to the controller
                 broker.awaitMetadata(kafka.shared());
@@ -188,7 +200,7 @@ final class Story implements AutoCloseable {
         for (Sent sent : List.copyOf(waiting)) {
             if (sent.toKafka.hasResponse()) {
                 waiting.remove(sent);
-                sent.then.accept(compare(sent));
+                sent.then.accept(compare(sent, (_, _) -> {}));
             } else if (sent.toNode.hasResponse()) {
                 note(
                         sent,
@@ -201,10 +213,13 @@ final class Story implements AutoCloseable {
         Background.until(() -> System.currentTimeMillis() > began); // so that append times differ
     }
 
-    private ApiMessage compare(Sent sent, String... ignored) {
+    private ApiMessage compare(
+            Sent sent, BiConsumer<ApiMessage, ApiMessage> excuse, String... ignored) {
         ApiMessage expected = kafka.receive(sent.toKafka);
         try {
-            note(sent, facts(expected).against(facts(ofNode(sent)), ignored));
+            ApiMessage found = ofNode(sent);
+            excuse.accept(expected, found);
+            note(sent, facts(expected).against(facts(found), ignored));
         } catch (UncheckedIOException failure) {
             note(sent, List.of("Proglog gives no response: " + failure.getCause()));
             hasDiverged = true;
