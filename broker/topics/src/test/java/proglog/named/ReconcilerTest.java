@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.BackgroundFailures;
 import proglog.BackgroundThread;
 import proglog.LogUnavailableException;
 import proglog.consensus.PeerNetwork;
@@ -89,6 +90,39 @@ final class ReconcilerTest {
             LogState partition = node.create(1, "a");
             ScriptedNode.await(() -> reconciler.open(partition).isPresent());
         }
+    }
+
+    @Test
+    void itsThreadCountsAnUnexpectedFailureAndGoesOn() {
+        long before = BackgroundFailures.counts().getOrDefault("logs", 0L);
+        node.atNextBarrier(() -> {
+            throw new ArithmeticException();
+        });
+
+        try (var _ = BackgroundThread.start("reconciler", reconciler::run)) {
+            ScriptedNode.await(reconciler::isCurrent);
+        }
+
+        assertThat(BackgroundFailures.counts().get("logs")).isGreaterThan(before);
+    }
+
+    @Test
+    void aReplicaThatStallsLeavesTheIsrAndItsNodeIsNotReady() {
+        node = new ScriptedNode(network, directory, "a");
+        reconciler = new Reconciler(node.context, Reassignments.REPLACE_AFTER);
+        Readiness readiness = new Readiness(node.context, reconciler);
+        LogState partition = node.create(1, "a");
+        Replica replica = open(partition);
+        lookUntil(() -> {
+            node.reports(partition, replica.report(false));
+            return readiness.problem().isEmpty();
+        });
+
+        node.reports(partition, replica.report(false).toBuilder().setProblem("it stalls").build());
+        replica.rest().wake();
+
+        assertThat(node.context.reports().replicas(partition).inSync()).isEmpty();
+        assertThat(readiness.problem().orElseThrow()).endsWith("log1: it stalls");
     }
 
     @Test

@@ -36,12 +36,19 @@ final class ScriptedNode {
     final Catalogue catalogue = new Catalogue(agenda::wakeUp);
     final ReplicaContext context;
 
+    private final String reporter;
     private volatile boolean hasMajority = true;
     private volatile Optional<NodeReport> ofPeer = Optional.empty();
     private final AtomicReference<Runnable> atBarrier = new AtomicReference<>(() -> {});
     private long index; // guarded by this
 
     ScriptedNode(PeerNetwork network, Path data) {
+        this(network, data, "b");
+    }
+
+    /// @param reporter the node that reports in place of `b`
+    ScriptedNode(PeerNetwork network, Path data, String reporter) {
+        this.reporter = reporter;
         String address = "127.0.0.1:" + network.address().getPort();
         var config = ConsensusConfig.of(new ClusterNode("a", address, address), data);
         var cluster =
@@ -54,7 +61,11 @@ final class ScriptedNode {
         // The statuses take `b` for their own node, so they ask it without a network call.
         var reports =
                 new NodeStatuses(
-                        "b", cluster, network, Duration.ofMinutes(1), _ -> ofPeer.orElseThrow());
+                        reporter,
+                        cluster,
+                        network,
+                        Duration.ofMinutes(1),
+                        _ -> ofPeer.orElseThrow());
         context =
                 new ReplicaContext(
                         config,
@@ -80,8 +91,9 @@ final class ScriptedNode {
     private Object call(String method, Object[] arguments, String address) {
         return switch (method) {
             case "leadership" -> new Leadership(1, Optional.empty(), true);
+            case "obstacle" -> Optional.empty();
             case "nodes" ->
-                    ofPeer.map(_ -> new ClusterNode("b", address, address)).stream().toList();
+                    ofPeer.map(_ -> new ClusterNode(reporter, address, address)).stream().toList();
             case "barrier" -> {
                 Objects.requireNonNull(atBarrier.getAndSet(() -> {})).run();
                 yield hasMajority
@@ -144,7 +156,10 @@ final class ScriptedNode {
 
     /// Makes `b` report whether it leads `partition`.
     void peerLeads(LogState partition, boolean leads) {
-        CopyReport replica = CopyReport.newBuilder().setIsOpen(true).setLeads(leads).build();
+        reports(partition, CopyReport.newBuilder().setIsOpen(true).setLeads(leads).build());
+    }
+
+    void reports(LogState partition, CopyReport replica) {
         ofPeer =
                 Optional.of(
                         NodeReport.newBuilder()

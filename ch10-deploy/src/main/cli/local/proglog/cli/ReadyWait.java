@@ -84,6 +84,7 @@ final class ReadyWait {
         return PROBLEM.matcher(page)
                 .results()
                 .map(found -> found.group(1))
+                .distinct()
                 .collect(Collectors.joining("; "));
     }
 
