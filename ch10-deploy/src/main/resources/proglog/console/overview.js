@@ -28,6 +28,7 @@ const KINDS = {
   overloaded: ['warn', 'is overloaded', 'are overloaded'],
   failed_logins: ['warn', 'rejects many log-ins', 'reject many log-ins'],
   zone_missing: ['warn', 'has no zone', 'have no zone'],
+  not_ready: ['warn', 'is not ready', 'are not ready'],
 };
 
 /** @type {(node: ClusterNode) => boolean} */

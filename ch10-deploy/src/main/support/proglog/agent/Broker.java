@@ -74,7 +74,7 @@ final class Broker {
         Map<String, String> common = CommonSettings.of(config);
         logs.expectOnAllNodes(() -> common);
         logs.watchLimits(new ProcessLimits()::usage);
-        health.addReady("logs", logs::starting);
+        health.addReady("logs", logs::starting).listen(logs::reportReady);
         parts.add(BackgroundMetrics.show(telemetry.meter()), ObservableLongCounter::close);
         return List.of(
                 new LogService(log.forClients(metered), log::nodes),

@@ -30,6 +30,7 @@ import proglog.named.NamedLogs;
 import proglog.named.Topics;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
+import proglog.observability.HealthWatch;
 import proglog.observability.RequestMetrics;
 import proglog.observability.StorageMetrics;
 import proglog.observability.Telemetry;
@@ -96,6 +97,7 @@ public final class DevNode {
         broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId);
         var _ = Deadline.after(START).poll(POLL_PERIOD, () -> node.logs.starting().isEmpty());
         node.health.started();
+        parts.add(HealthWatch.start(node.health, Duration.ofSeconds(1)), HealthWatch::close);
         return broker.failure();
     }
 

@@ -83,6 +83,8 @@ final class ReadinessTest {
                             .body()
                             .contains("orders: a later version has written it; upgrade this node"));
             assertThat(agents.isReady("a")).isFalse();
+            Background.until(
+                    () -> agents.admin("a", "/console/notes").body().contains("not_ready"));
         }
     }
 

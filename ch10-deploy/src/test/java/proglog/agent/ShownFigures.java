@@ -45,6 +45,7 @@ record ShownFigures(TestAgents agents, TestKafka kafka, String topic) {
             assertThat(metrics.lines().filter(line -> line.startsWith("proglog_health")))
                     .isNotEmpty()
                     .allMatch(line -> line.endsWith(" 1.0"));
+            assertThat(console(node, "notes").findValues("not_ready")).isEmpty();
             compareLag(node, lag);
 
             JsonNode printed =

@@ -228,6 +228,11 @@ public final class NamedLogs implements AutoCloseable {
         return NodeWatch.reported(routes().node().reports());
     }
 
+    /// Also warns while the node is not ready.
+    public void reportReady(boolean isReady) {
+        watch.reportReady(routes().node(), isReady);
+    }
+
     /// Also warns of the limits that `usage` names, each with the fraction that is used.
     public void watchLimits(Supplier<Map<String, Double>> usage) {
         watch.addLimits(usage);

@@ -23,6 +23,8 @@ final class NodeWatch {
     private final Trend failures = new Trend();
     private final List<Supplier<Map<String, Double>>> otherLimits = new CopyOnWriteArrayList<>();
     private volatile LongSupplier failedLogins = () -> 0;
+    private volatile Map<String, String> warnings = Map.of();
+    private volatile boolean isReady = true;
     private volatile Optional<Vitals> latest = Optional.empty();
 
     NodeWatch() {
@@ -71,8 +73,23 @@ final class NodeWatch {
         for (Warning warning : Warning.values()) {
             warning.of(vitals).ifPresent(sentence -> found.put(warning.label(), sentence));
         }
-        node.warnings().set(Map.copyOf(found));
+        warnings = Map.copyOf(found);
+        publish(node);
         latest = Optional.of(vitals);
+    }
+
+    /// Reports the verdict of the node's health checks, which have a metric of their own.
+    void reportReady(ReplicaContext node, boolean isNowReady) {
+        isReady = isNowReady;
+        publish(node);
+    }
+
+    private synchronized void publish(ReplicaContext node) {
+        Map<String, String> all = new HashMap<>(warnings);
+        if (!isReady) {
+            all.put("not_ready", "is not ready; stop no other node, and see its /health/ready");
+        }
+        node.warnings().set(Map.copyOf(all));
     }
 
     private List<Usage> fullest(List<Usage> limits) {
