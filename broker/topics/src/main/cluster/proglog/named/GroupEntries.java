@@ -44,6 +44,17 @@ record GroupEntries(RegistryEditor registry) {
                 .build();
     }
 
+    /// The used fraction of the fullest family's share, or of the whole limit.
+    static double usage(Registry all) {
+        Map<String, Integer> families = new HashMap<>();
+        all.getGroupsMap()
+                .keySet()
+                .forEach(group -> families.merge(Share.family(group), 1, Integer::sum));
+        return families.values().stream()
+                .mapToDouble(own -> FAMILY.usage(own, MAX_GROUPS, all.getGroupsCount()))
+                .reduce((double) all.getGroupsCount() / MAX_GROUPS, Math::max);
+    }
+
     private static void requireRoom(Registry all, String family) {
         long own =
                 all.getGroupsMap().keySet().stream()

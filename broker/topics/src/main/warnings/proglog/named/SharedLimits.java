@@ -15,7 +15,7 @@ record SharedLimits(Routes routes, TransactionRoutes transactions, ReplicatedLog
         Registry registry = node.registry().known();
         List<Usage> all = new ArrayList<>();
         all.add(new Usage("replicas", routes.reconciler().replicas().size(), node.maxReplicas()));
-        all.add(new Usage("group_settings", registry.getGroupsCount(), GroupEntries.MAX_GROUPS));
+        all.add(new Usage("group_settings", "", GroupEntries.usage(registry)));
         all.add(new Usage("users_and_rules", StoredAccess.bytes(registry), StoredAccess.MAX_BYTES));
         transactions
                 .ledGroups()

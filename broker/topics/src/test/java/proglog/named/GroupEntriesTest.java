@@ -24,6 +24,7 @@ final class GroupEntriesTest {
         Registry full = set(all.build(), "job-3750");
 
         assertThatThrownBy(() -> set(full, "job-3751")).hasMessageContaining("'job-#'");
+        assertThat(GroupEntries.usage(full)).isEqualTo(1);
         assertThat(set(full, "billing").getGroupsMap()).containsKey("billing");
     }
 
