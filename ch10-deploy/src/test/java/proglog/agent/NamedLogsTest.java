@@ -523,7 +523,7 @@ final class NamedLogsTest {
                 agents.start("a");
             }
 
-            browser.awaitText("#health", "Healthy");
+            browser.awaitHealthy();
             assertThat(browser.text("#lacking-note")).isEqualTo("No partition lacks a replica.");
             root.logs().delete("orders"); // with both partitions
         }

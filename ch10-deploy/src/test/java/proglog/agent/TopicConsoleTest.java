@@ -288,7 +288,7 @@ final class TopicConsoleTest {
         }
         Browser browser = open("");
 
-        browser.awaitText("#health", "Healthy");
+        browser.awaitHealthy();
         browser.await(
                 "the topic that grows, and the group that does not read it",
                 () -> {

@@ -120,6 +120,18 @@ public final class Browser implements AutoCloseable {
         await(css + " to show '" + text + "'", () -> text(css).contains(text));
     }
 
+    /// Waits until the overview finds nothing wrong with the cluster. The nodes rightly warn of a
+    /// busy or nearly full machine, which a test cannot choose.
+    public void awaitHealthy() {
+        String expected = "Healthy|All nodes are up.*|.* (overloaded|running out of disk space)";
+        await(
+                "a healthy cluster",
+                () ->
+                        texts("#health, #findings > *").stream()
+                                        .allMatch(one -> one.matches(expected))
+                                && text("#health").matches(expected));
+    }
+
     /// Waits until `condition` holds.
     public void await(String what, BooleanSupplier condition) {
         new WebDriverWait(driver, TIMEOUT, Duration.ofMillis(20))

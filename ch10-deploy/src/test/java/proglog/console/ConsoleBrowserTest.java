@@ -99,7 +99,7 @@ final class ConsoleBrowserTest {
         ConsoleNode leader = cluster.leader();
         browser.open("http://" + leader.address() + "/console");
 
-        browser.awaitText("#health", "Healthy");
+        browser.awaitHealthy();
         browser.awaitText("#busiest tbody", "in sync 1 " + leader.records().offsets().next());
         assertThat(browser.text("#busiest-note")).contains("engine jraft");
         ConsoleNode first = cluster.follower();
@@ -112,7 +112,7 @@ final class ConsoleBrowserTest {
         browser.awaitText("#findings", "2 nodes are down");
         cluster.start(first.name());
         cluster.start(second.name());
-        browser.awaitText("#health", "Healthy");
+        browser.awaitHealthy();
         browser.find("#busiest a").click();
         browser.awaitText("#tail", "a record");
         assertThat(browser.text("#nodes-view #pace")).contains("records/s");
