@@ -76,6 +76,9 @@ final class RebalanceCommandTest {
                         "",
                         "replicas to move: 2 (3 MiB); moving: 0; leaders to change: 1",
                         "throttle: 20 MiB/s on average",
+                        "proglog: the setting zone is missing on d; such a node counts as a zone of"
+                            + " its own, so partitions are at risk if it shares a zone with others:"
+                            + " set it, and rebalance again",
                         "nothing was changed; --yes carries out the plan");
         assertThat(requests).map(RebalanceRequest::getStep).containsExactly(Step.STEP_PLAN);
     }
