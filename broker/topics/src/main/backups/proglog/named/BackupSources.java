@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -167,7 +168,11 @@ final class BackupSources implements MomentSearch.Cluster {
         });
         Deadline responses = Deadline.after(wait.plus(WAY_BACK));
         requests.forEach((name, asked) ->
-                collect(name, asked.getLogsMap(), () -> responses.await(calls.get(name)), round));
+                collect(
+                        name,
+                        asked.getLogsMap(),
+                        () -> responses.await(Objects.requireNonNull(calls.get(name))),
+                        round));
         if (!isHeld) { // the end of a hold says nothing against a replica
             for (long log : round.failures().keySet()) {
                 sources.remove(log);
