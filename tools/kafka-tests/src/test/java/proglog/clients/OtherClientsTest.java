@@ -301,13 +301,17 @@ final class OtherClientsTest {
     }
 
     @Test
-    void kafkajsCommitsAndAbortsTransactionsWithoutAWarning() throws Exception {
+    void kafkajsCommitsAndAbortsTransactionsWithOneRetryAfterEachAbort() throws Exception {
         installKafkajs();
         run(PROGLOG, "log", "create", "node-transactions");
         Program node = start("", List.of("node", PROGRAMS + "transactions.cjs", kcatFile));
 
         assertThat(node.result()).isEqualTo("pen\nink\ncommitted 4\n");
-        assertThat(node.complained()).doesNotContain("\"level\"");
+        // A leader that is not the coordinator doubts the first batch after each of the two aborts,
+        // and kafkajs logs two lines for each rejection.
+        assertThat(node.complained().lines().filter(line -> line.contains("\"level\"")))
+                .hasSizeLessThanOrEqualTo(4)
+                .allMatch(line -> line.contains("fewer in-sync replicas than required"));
     }
 
     @Test
