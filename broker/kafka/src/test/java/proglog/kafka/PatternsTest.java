@@ -73,14 +73,20 @@ final class PatternsTest {
     private void settle() {
         for (int round = 0; round < 4; round++) {
             for (EpochMember member : List.copyOf(group.members())) {
-                send(owning(member.id(), member.epoch, reading.getOrDefault(member.id(), Set.of())));
+                send(
+                        owning(
+                                member.id(),
+                                member.epoch,
+                                reading.getOrDefault(member.id(), Set.of())));
             }
         }
         assertThat(group.state()).isEqualTo("Stable");
     }
 
     private List<String> topicsOf(String member) {
-        return reading.getOrDefault(member, Set.of()).stream().map(key -> topics.names().get(key.topic())).toList();
+        return reading.getOrDefault(member, Set.of()).stream()
+                .map(key -> topics.names().get(key.topic()))
+                .toList();
     }
 
     @ParameterizedTest
