@@ -63,7 +63,9 @@ public final class Main {
               cluster [command]    run Proglog on your classes: up (default), status, kill 1, down, ...
 
             For authors (tools/workbook/README.md)
-              prove [3]            verify that starters fail, answers pass and mistakes are caught
+              prove [3]            verify that starters fail, answers pass and mistakes are caught;
+                                   it takes chapters, stages, tasks and names of mistakes
+              prove --answers 3    verify only that the right answers of the stages pass
               mutate [3 [names]]   run mutation tests of the stages' checks on the model answer
             """;
 

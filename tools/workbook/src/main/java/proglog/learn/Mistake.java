@@ -15,12 +15,15 @@ import java.util.stream.Stream;
 /// @param name `3b-forgets-the-sync`
 record Mistake(String name, String text) {
 
+    static final String FOLDER = "tools/course/mistakes";
+
+    private static final Pattern RULE = Pattern.compile("(?m)^rule: (.+)$");
     private static final Pattern SAYS = Pattern.compile("(?m)^says: (.+)$");
     private static final Pattern CHANGE =
             Pattern.compile("(?ms)^in: (\\S+)$|^<<<<\n(.*?)\n?^====\n(.*?)\n?^>>>>$");
 
     static List<Mistake> of(Path root, Stage stage) {
-        Path folder = root.resolve("tools/course/mistakes");
+        Path folder = root.resolve(FOLDER);
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -44,6 +47,11 @@ record Mistake(String name, String text) {
             throw new StuckException("the mistake %s has no line 'says: '".formatted(name));
         }
         return says.group(1).strip();
+    }
+
+    /// The words of the lesson that this mistake disobeys.
+    List<String> rules() {
+        return RULE.matcher(text).results().map(rule -> rule.group(1)).toList();
     }
 
     /// `answer` with this mistake in it.

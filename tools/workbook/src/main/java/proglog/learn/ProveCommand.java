@@ -1,60 +1,132 @@
 package proglog.learn;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
-/// `./learn prove 3`: that a chapter's stages and tasks can be trusted. For their authors.
-record ProveCommand(Course course, PrintStream out) {
+/// `./learn prove 3`: that stages and tasks can be trusted. For their authors.
+///
+/// This thread compiles one stage after the other. Each stage's trials then run in a JVM of their
+/// own, so that the threads which a mistake leaves behind slow no other stage. A stage's verdict is
+/// printed as soon as it is known.
+final class ProveCommand {
 
-    int run(List<String> chapters) {
-        if (chapters.size() == 1 && Stage.ID.matcher(chapters.getFirst()).matches()) {
-            Stage stage = Stage.called(course, chapters.getFirst());
-            return stages(stage.chapter(), List.of(stage)) ? 0 : 1;
-        }
-        if (chapters.size() == 1 && chapters.getFirst().contains(".")) {
-            return task(course.exercise(chapters.getFirst())) ? 0 : 1;
-        }
-        List<Chapter> asked =
-                chapters.isEmpty()
-                        ? course.chapters()
-                        : chapters.stream().map(course::chapter).toList();
-        boolean isProven = true;
-        for (Chapter chapter : asked) {
-            List<Stage> stages = chapter.stages();
-            isProven &= stages.isEmpty() || stages(chapter, stages);
-            new Build(course.root(), out).ensure(chapter);
-            List<String> problems = Proof.of(course.root(), chapter.number());
-            problems.forEach(out::println);
-            out.printf(
-                    "%s: %s tasks, %s mutants, %s%n",
-                    chapter.name(),
-                    chapter.exercises().size(),
-                    Mutant.of(chapter).size(),
-                    problems.isEmpty() ? "proven" : problems.size() + " problems");
-            isProven &= problems.isEmpty();
-        }
-        return isProven ? 0 : 1;
+    private static final String ONLY_ANSWERS = "--answers";
+
+    private final Course course;
+    private final PrintStream out;
+    private final List<Stage> stages = new ArrayList<>();
+    private final List<String> mistakes = new ArrayList<>();
+    private final List<Exercise> tasks = new ArrayList<>();
+    private final List<Chapter> chapters = new ArrayList<>();
+    private final List<CompletableFuture<Boolean>> verdicts = new ArrayList<>();
+
+    ProveCommand(Course course, PrintStream out) {
+        this.course = course;
+        this.out = out;
     }
 
-    private boolean task(Exercise exercise) {
-        new Build(course.root(), out).ensure(exercise.chapter());
-        List<String> problems =
-                Proof.of(course.root(), exercise.chapter(), exercise.task()::equals);
-        problems.forEach(out::println);
-        out.printf("%s: %s%n", exercise.name(), verdict(problems));
-        return problems.isEmpty();
+    /// Proves the chapters, stages, mistakes and tasks that `words` name, or else everything.
+    int run(List<String> words) {
+        boolean onlyAnswers = words.contains(ONLY_ANSWERS);
+        List<String> names = words.stream().filter(word -> !word.equals(ONLY_ANSWERS)).toList();
+        names.forEach(this::select);
+        if (names.isEmpty()) {
+            chapters.addAll(course.chapters());
+        }
+        chapters.forEach(chapter -> stages.addAll(chapter.stages()));
+        chapters.removeIf(chapter -> onlyAnswers || chapter.exercises().isEmpty());
+        // No build may change the classes under a trial.
+        chapters.forEach(new Build(course.root(), out)::ensure);
+        tasks.forEach(task -> new Build(course.root(), out).ensure(task.chapter()));
+        for (Exercise task : tasks) {
+            List<String> problems = Proof.of(course.root(), task.chapter(), task.task()::equals);
+            verdicts.add(CompletableFuture.completedFuture(report(task.name() + ":", problems)));
+        }
+        try (ExecutorService jvms =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+            course.chapters().forEach(chapter -> proveStages(chapter, onlyAnswers, jvms));
+            for (Chapter chapter : chapters.stream().distinct().toList()) {
+                String title =
+                        "%s: %s tasks, %s mutants,"
+                                .formatted(
+                                        chapter.name(),
+                                        chapter.exercises().size(),
+                                        Mutant.of(chapter).size());
+                submit(title, () -> Proof.of(course.root(), chapter.number()), jvms);
+            }
+        }
+        long proven = verdicts.stream().filter(CompletableFuture::join).count();
+        if (verdicts.size() > 1) {
+            out.printf("%s of %s are proven%n", proven, verdicts.size());
+        }
+        return proven == verdicts.size() ? 0 : 1;
     }
 
-    private boolean stages(Chapter chapter, List<Stage> stages) {
-        List<String> problems =
-                StageProof.of(course, CourseLibrary.build(course.root(), out), stages, true);
+    private void select(String name) {
+        String code = name.split("-", 2)[0];
+        if (!code.equals(name) && Stage.ID.matcher(code).matches()) {
+            String mistake = name.replace(".txt", "");
+            mistakes.add(mistake);
+            if (selected(Stage.called(course, code)).stream()
+                    .noneMatch(one -> one.name().equals(mistake))) {
+                throw new StuckException("%s has no mistake %s".formatted(Mistake.FOLDER, name));
+            }
+        } else if (name.contains(".")) {
+            tasks.add(course.exercise(name));
+        } else if (Stage.ID.matcher(name).matches() || StageNames.isName(name)) {
+            stages.add(Stage.called(course, name));
+        } else {
+            chapters.add(course.chapter(name));
+        }
+    }
+
+    private List<Mistake> selected(Stage stage) {
+        return Mistake.of(course.root(), stage).stream()
+                .filter(one -> stages.contains(stage) || mistakes.contains(one.name()))
+                .toList();
+    }
+
+    private void proveStages(Chapter chapter, boolean onlyAnswers, ExecutorService jvms) {
+        List<Stage> asked =
+                chapter.stages().stream()
+                        .filter(stage -> stages.contains(stage) || !selected(stage).isEmpty())
+                        .toList();
+        if (asked.isEmpty()) {
+            return;
+        }
+        CourseLibrary library = CourseLibrary.build(course.root(), out);
+        try (ProjectCompiler compiler = StageProof.compiler(library, chapter)) {
+            StageProof proof = new StageProof(course, compiler, chapter, true);
+            for (Stage stage : asked) {
+                String what = selected(stage).size() + " mistakes";
+                if (!stages.contains(stage)) {
+                    proof.planMistakes(stage, selected(stage));
+                } else if (onlyAnswers) {
+                    proof.planAnswers(stage);
+                    what = "the right answers";
+                } else {
+                    proof.plan(stage);
+                }
+                submit("%s: %s,".formatted(stage.name(), what), proof.takePlan()::run, jvms);
+            }
+        }
+    }
+
+    private void submit(String title, Supplier<List<String>> proof, ExecutorService jvms) {
+        verdicts.add(
+                CompletableFuture.supplyAsync(proof, jvms)
+                        .exceptionally(failure -> List.of(String.valueOf(failure.getCause())))
+                        .thenApply(problems -> report(title, problems)));
+    }
+
+    private synchronized boolean report(String title, List<String> problems) {
         problems.forEach(out::println);
-        out.printf(
-                "%s: %s stages, %s mistakes, %s%n",
-                chapter.name(),
-                stages.size(),
-                stages.stream().mapToInt(stage -> Mistake.of(course.root(), stage).size()).sum(),
-                verdict(problems));
+        out.println(title + " " + verdict(problems));
         return problems.isEmpty();
     }
 

@@ -2,31 +2,25 @@ package proglog.learn;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import proglog.learn.Expectation.Verdict;
 
 /// That the stages of a chapter can be trusted. The starter fails each stage. An earlier answer
 /// passes its stage and those before it, and fails the next. Each mistake fails with its words, and
 /// an answer of another design passes. So does the answer with only the stages that it needs. The
-/// build itself runs the last answer. For one thread only.
+/// build itself runs the last answer. On the roads, [Rules] ties the mistakes to the lesson.
+///
+/// This class compiles the trials, and a [ProofPlan] runs them. For one thread only.
 public final class StageProof {
 
     /// How a line begins that tells of no fault, but of checks that this machine cannot run.
     public static final String UNCHECKED = "not checked: ";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
-
-    // Of a failure. A terminal wraps a long sentence by itself.
-    private static final int MOST_LINES = 70;
-    private static final int MOST_COLUMNS = 400;
-
-    /// What a trial should end with: green, or a failure that has these words.
-    private record Expected(Stage stage, Trial trial, Optional<String> words) {}
+    /// Where a chapter has the classes and the output of its trials.
+    static final String TARGET = "target/stage-proof";
 
     private final Chapter chapter;
     private final List<Stage> stages;
@@ -38,10 +32,9 @@ public final class StageProof {
     private final ClassPath below;
     private final boolean isThorough;
     private final List<String> problems = new ArrayList<>();
-    private final List<Expected> expected = new ArrayList<>();
-    private final List<Expected> scored = new ArrayList<>(); // most stages have no such check
+    private final List<Expectation> expected = new ArrayList<>();
 
-    private StageProof(
+    StageProof(
             Course course, ProjectCompiler compiler, Chapter chapter, boolean isThorough) {
         this.chapter = chapter;
         this.stages = chapter.stages();
@@ -76,30 +69,34 @@ public final class StageProof {
         Course course = new Course(root, root);
         Chapter chapter = course.chapter(String.valueOf(number));
         List<Stage> stages = chapter.stages();
-        return stages.isEmpty()
-                ? List.of(chapter.name() + " has no stages")
-                : of(course, CourseLibrary.build(root, System.out), stages, isThorough);
+        if (stages.isEmpty()) {
+            return List.of(chapter.name() + " has no stages");
+        }
+        try (ProjectCompiler compiler = compiler(CourseLibrary.build(root, System.out), chapter)) {
+            StageProof proof = new StageProof(course, compiler, chapter, isThorough);
+            stages.forEach(proof::plan);
+            return proof.takePlan().run();
+        }
     }
 
-    /// The same for some stages of one chapter.
-    static List<String> of(
-            Course course, CourseLibrary library, List<Stage> some, boolean isThorough) {
-        Chapter chapter = some.getFirst().chapter();
-        Path target = chapter.folder().resolve("target/stage-proof");
-        try (ProjectCompiler compiler = ProjectCompiler.open(library, target)) {
-            StageProof proof = new StageProof(course, compiler, chapter, isThorough);
-            some.forEach(proof::plan);
-            proof.judge(false);
-            proof.judge(true);
-            return proof.problems.stream().distinct().toList();
-        }
+    static ProjectCompiler compiler(CourseLibrary library, Chapter chapter) {
+        return ProjectCompiler.open(library, chapter.folder().resolve(TARGET));
+    }
+
+    /// What was planned since the last call.
+    ProofPlan takePlan() {
+        ProofPlan plan = new ProofPlan(library, below, List.copyOf(problems), List.copyOf(expected));
+        problems.clear();
+        expected.clear();
+        return plan;
     }
 
     private boolean isWhole(Stage stage) {
         return isThorough || stage.equals(stages.getFirst());
     }
 
-    private void plan(Stage stage) {
+    /// Plans the whole proof of `stage`.
+    void plan(Stage stage) {
         if (Hints.of(stage.hints()).hints().size() != Hints.EACH) {
             problems.add("%s has not %s hints".formatted(stage.name(), Hints.EACH));
         }
@@ -117,31 +114,12 @@ public final class StageProof {
             return;
         }
         Predicate<String> isOwn = answers.isWrittenIn(stage);
-        ProjectFiles answer = answers.with(blank, stages.subList(0, place + 1));
+        ProjectFiles answer = answer(stage);
         expectRed("the starter", answer.replacing(isOwn, blank.named(isOwn)), stage, "");
-        List<Mistake> mistakes = Mistake.of(library.root(), stage);
-        for (Mistake mistake : mistakes) {
-            if (isWhole(stage) || mistake.equals(mistakes.getFirst())) {
-                expectRed(mistake.name(), mistake.in(answer), stage, mistake.words());
-            } else {
-                requireCompiles(mistake, answer, stage);
-            }
-        }
         if (answers.ownFolder(stage).isPresent()) {
             planEarlier(answer, place);
         }
-        for (Path folder : otherAnswers(stage)) {
-            ProjectFiles other = answers.flat(stage, folder);
-            if (!other.texts().isEmpty()) {
-                ProjectFiles files = answer.replacing(isOwn, answers.completed(stage, other));
-                expectIfWhole(
-                        stage,
-                        "the other answer " + folder.getFileName(),
-                        files,
-                        stage,
-                        Optional.empty());
-            }
-        }
+        planOtherAnswers(stage);
         if (!stage.writes().isEmpty()) { // a reader's other files have only the starter's members
             ProjectFiles alone =
                     answers.with(
@@ -157,7 +135,72 @@ public final class StageProof {
         trial("the model answer's score", answers.with(blank, stages), stage)
                 .filter(_ -> isWhole(stage))
                 .map(trial -> trial.tagged("score").with("-Dproglog.course.model=true"))
-                .ifPresent(trial -> scored.add(new Expected(stage, trial, Optional.empty())));
+                .ifPresent(trial -> expected.add(new Expectation(stage, trial, Verdict.GREEN_OR_EMPTY, "")));
+        List<Mistake> mistakes = Mistake.of(library.root(), stage);
+        CourseMap map = CourseMap.of(answers.course());
+        if (!map.sideTrips().contains(map.place(stage).way())) {
+            problems.addAll(new Rules(stage, mistakes).problems());
+        }
+        planMistakes(stage, mistakes); // last, because a mistake may leave busy threads behind
+    }
+
+    /// Plans only that the model answer and the other right answers are green.
+    void planAnswers(Stage stage) {
+        if (stage.isOfGuidedRaft()) {
+            plan(stage);
+        } else {
+            expectGreen("the answer", answer(stage), stage);
+            planOtherAnswers(stage);
+        }
+    }
+
+    /// Plans only that these mistakes fail with their words.
+    void planMistakes(Stage stage, List<Mistake> mistakes) {
+        ProjectFiles answer = answer(stage);
+        trial("the answer", answer, stage).ifPresent(right -> {
+            for (Mistake mistake : mistakes) {
+                try {
+                    ProjectFiles wrong = mistake.in(answer);
+                    if (isWhole(stage) || mistake.equals(mistakes.getFirst())) {
+                        Trial trial = changed(right, answer, wrong, stage).called(called(mistake.name(), stage));
+                        expect(stage, trial, Optional.of(mistake.words()));
+                    } else {
+                        compiler.compile(wrong.unlike(answer), below.behind(right.variant()));
+                    }
+                } catch (StuckException e) {
+                    problems.add("%s: %s".formatted(mistake.name(), e.getMessage()));
+                }
+            }
+        });
+    }
+
+    // Compiles only the changed files and those that name them, ahead of the answer's classes.
+    private Trial changed(Trial right, ProjectFiles answer, ProjectFiles wrong, Stage stage) {
+        ProjectFiles changed = wrong.unlike(answer);
+        if (!changed.equals(changed.below(ProjectFiles.JAVA))) {
+            return compiled(wrong, stage, below);
+        }
+        ProjectFiles affected =
+                changed.texts().keySet().stream()
+                        .map(name -> wrong.below(ProjectFiles.JAVA).having(name.replaceAll(".*/|\\.java", "")))
+                        .reduce(changed, ProjectFiles::with);
+        List<Path> classes = new ArrayList<>(compiler.compile(affected, below.behind(right.variant())));
+        classes.addAll(right.variant());
+        return right.on(classes);
+    }
+
+    private ProjectFiles answer(Stage stage) {
+        return answers.with(blank, stages.subList(0, stages.indexOf(stage) + 1));
+    }
+
+    private void planOtherAnswers(Stage stage) {
+        for (Path folder : otherAnswers(stage)) {
+            ProjectFiles other = answers.flat(stage, folder);
+            if (!other.texts().isEmpty()) {
+                ProjectFiles files = answer(stage).replacing(answers.isWrittenIn(stage), answers.completed(stage, other));
+                expectIfWhole(stage, "the other answer " + folder.getFileName(), files, stage, Optional.empty());
+            }
+        }
     }
 
     // Every other stage has its starter, in earlier chapters too.
@@ -178,7 +221,7 @@ public final class StageProof {
                         stage,
                         library.classPath())
                 .map(trial -> trial.with(Route.flag(true)))
-                .ifPresent(trial -> expected.add(new Expected(stage, trial, Optional.empty())));
+                .ifPresent(trial -> expect(stage, trial, Optional.empty()));
     }
 
     private void planEarlier(ProjectFiles answer, int place) {
@@ -225,7 +268,12 @@ public final class StageProof {
 
     private void expect(String name, ProjectFiles files, Stage stage, Optional<String> words) {
         trial(name, files, stage)
-                .ifPresent(trial -> expected.add(new Expected(stage, trial, words)));
+                .ifPresent(trial -> expect(stage, trial, words));
+    }
+
+    private void expect(Stage stage, Trial trial, Optional<String> words) {
+        Verdict verdict = words.isPresent() ? Verdict.RED : Verdict.GREEN;
+        expected.add(new Expectation(stage, trial, verdict, words.orElse("")));
     }
 
     // Unless the proof of the stage `planned` is whole, the files only have to compile.
@@ -233,21 +281,7 @@ public final class StageProof {
             Stage planned, String name, ProjectFiles files, Stage stage, Optional<String> words) {
         trial(name, files, stage)
                 .filter(_ -> isWhole(planned))
-                .ifPresent(trial -> expected.add(new Expected(stage, trial, words)));
-    }
-
-    // Compiles only the files that the mistake changes.
-    private void requireCompiles(Mistake mistake, ProjectFiles answer, Stage stage) {
-        ProjectFiles wrong = mistake.in(answer);
-        ProjectFiles changed =
-                wrong.named(
-                        name -> !Objects.equals(wrong.texts().get(name), answer.texts().get(name)));
-        try {
-            trial("the answer", answer, stage)
-                    .ifPresent(right -> compiler.compile(changed, below.behind(right.variant())));
-        } catch (StuckException e) {
-            problems.add("%s: %s".formatted(mistake.name(), e.getMessage()));
-        }
+                .ifPresent(trial -> expect(stage, trial, words));
     }
 
     private Optional<Trial> trial(String name, ProjectFiles files, Stage stage) {
@@ -256,82 +290,30 @@ public final class StageProof {
 
     // Nothing if the files do not compile.
     private Optional<Trial> trial(String name, ProjectFiles files, Stage stage, ClassPath base) {
-        String test = answers.test(stage);
-        String folder = ProjectFiles.TESTS + test.replaceFirst("\\w+$", "").replace('.', '/');
-        String called = "%s, in stage %s".formatted(name, stage.shortName());
-        Path project = compiler.target().resolve("files-" + files.fingerprint());
-        if (!Files.exists(project) && !stage.writes().isEmpty()) {
-            files.writeTo(project);
-        }
         try {
-            List<Path> classes =
-                    new ArrayList<>(compiler.compile(starter.below(folder).with(files), base));
-            classes.add(project.resolve(ProjectFiles.RESOURCES));
-            return Optional.of(
-                    Trial.ofStages(List.of(test))
-                            .tagged("!optional")
-                            .with("-Dproglog.course.project=" + project)
-                            .on(classes)
-                            .called(called));
+            return Optional.of(compiled(files, stage, base).called(called(name, stage)));
         } catch (StuckException e) {
-            problems.add("%s: %s".formatted(called, e.getMessage()));
+            problems.add("%s: %s".formatted(called(name, stage), e.getMessage()));
             return Optional.empty();
         }
     }
 
-    // A variant of Raft needs the chapter's classes loaded anew, which the runner does for the
-    // chapter that it runs in.
-    private void judge(boolean ofRaft) {
-        List<Expected> some =
-                Stream.concat(expected.stream(), scored.stream())
-                        .filter(one -> one.stage().task().isPresent() == ofRaft)
-                        .toList();
-        if (some.isEmpty()) {
-            return;
-        }
-        Path notes = compiler.target().resolve("run");
-        TestProcess.Outcome outcome =
-                TestProcess.ofStages(
-                                library, ofRaft ? chapter.folder() : notes, below, notes, PATIENCE)
-                        .run(some.stream().map(Expected::trial).toList());
-        outcome.hung().ifPresent(test -> problems.add("%s did not end".formatted(test)));
-        some.forEach(one -> judge(one, outcome.of(one.trial())));
+    private static String called(String name, Stage stage) {
+        return "%s, in %s".formatted(name, stage.name());
     }
 
-    private void judge(Expected one, TestProcess.Outcome outcome) {
-        Findings findings = new Findings(one.stage(), outcome);
-        if (findings.state() == Route.State.UNCHECKED) {
-            problems.add(
-                    UNCHECKED + one.stage().name() + ":\n" + String.join("\n", findings.remarks()));
-            return;
+    private Trial compiled(ProjectFiles files, Stage stage, ClassPath base) {
+        String test = answers.test(stage);
+        String folder = ProjectFiles.TESTS + test.replaceFirst("\\w+$", "").replace('.', '/');
+        Path project = compiler.target().resolve("files-" + files.fingerprint());
+        if (!Files.exists(project) && !stage.writes().isEmpty()) {
+            files.writeTo(project);
         }
-        if (scored.contains(one) && outcome.results().isEmpty()) {
-            return;
-        }
-        String said = findings.isGreen() ? "green" : String.join("\n", findings.firstFailure());
-        if (one.words().isEmpty() && !findings.isGreen()) {
-            problems.add("%s should be green:\n%s".formatted(one.trial().name(), said));
-        }
-        boolean isMistake = one.words().filter(words -> !words.isEmpty()).isPresent();
-        if (isMistake && !isShort(said)) {
-            problems.add(
-                    "%s should fail in at most %s lines of %s characters:\n%s"
-                            .formatted(one.trial().name(), MOST_LINES, MOST_COLUMNS, said));
-        }
-        boolean isRed = outcome.results().stream().anyMatch(result -> !result.isOk());
-        one.words()
-                .filter(words -> !isRed || !said.contains(words))
-                .ifPresent(words ->
-                        problems.add(
-                                "%s should fail%s:\n%s"
-                                        .formatted(
-                                                one.trial().name(),
-                                                words.isEmpty() ? "" : " with '" + words + "'",
-                                                said)));
-    }
-
-    private static boolean isShort(String failure) {
-        return failure.lines().count() <= MOST_LINES
-                && failure.lines().allMatch(line -> line.length() <= MOST_COLUMNS);
+        List<Path> classes = new ArrayList<>(compiler.compile(starter.below(folder).with(files), base));
+        classes.add(project.resolve(ProjectFiles.RESOURCES));
+        return Trial.ofStages(List.of(test))
+                .tagged("!optional")
+                .with("-Dproglog.course.project=" + project)
+                .on(classes);
     }
 }

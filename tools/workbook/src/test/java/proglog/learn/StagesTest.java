@@ -7,6 +7,7 @@ import static proglog.learn.ToyStages.SUM;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,12 +104,42 @@ final class StagesTest {
     @Test
     void provesAMistakeInAFileThatIsNotJava() throws IOException {
         toy.write("docker", "");
+        writeRules("The image must\nhave `Java`.", "rule: image must have Java\n");
+
+        assertThat(toy.learn("prove", "3c")).isEqualTo("0\nstage image: 1 mistakes, proven\n");
+    }
+
+    @Test
+    void tiesEachMistakeToARuleAndEachRuleToAMistake() throws IOException {
+        writeRules("It must be small. Our advice: it must be new.", "rule: image must have Java\n");
+        Stage stage = Stage.called(toy.course, "3c");
+
+        assertThat(new Rules(stage, Mistake.of(root, stage)).problems())
+                .containsExactly(
+                        "3c-has-no-java should quote at least 4 words of its lesson, not: image must have Java",
+                        "no mistake of stage image breaks the rule: It must be small.");
+        assertThat(new Rules(stage, List.of(new Mistake("3c-mute", ""))).problems())
+                .contains("3c-mute has no line 'rule: '");
+    }
+
+    @Test
+    void provesOnlyTheNamedMistakesAndReportsAGreenOne() throws IOException {
+        String mistake = "says: expected\nin: Sum.java\n<<<<\n4\n====\n%s\n>>>>\n";
+        toy.write("tools/course/mistakes/3a-five.txt", mistake.formatted("5"));
+        toy.write("tools/course/mistakes/3a-four.txt", mistake.formatted("2 + 2"));
+        toy.write("tools/course/mistakes/3a-other.txt", mistake.formatted("{"));
+
+        assertThat(toy.learn("prove", "3a-five", "3a-four"))
+                .isEqualTo("1\n3a-four, in stage sum should fail with 'expected':\ngreen\nstage sum: 2 mistakes, 1 problems\n");
+        assertThat(toy.learn("prove", "3a-six")).startsWith("2\n").contains("no mistake 3a-six");
+    }
+
+    private void writeRules(String prose, String quote) throws IOException {
+        String lesson = toy.read("ch03-toy/README.md");
+        toy.write("ch03-toy/README.md", lesson.replace("Dockerfile -->", "Dockerfile -->\n\n" + prose));
         toy.write(
                 "tools/course/mistakes/3c-has-no-java.txt",
-                "says: has no Java\nin: Dockerfile\n<<<<\njava\n====\nscratch\n>>>>\n");
-
-        assertThat(toy.learn("prove", "3c"))
-                .isEqualTo("0\nch03-toy: 1 stages, 1 mistakes, proven\n");
+                "says: has no Java\n" + quote + "in: Dockerfile\n<<<<\njava\n====\nscratch\n>>>>\n");
     }
 
     @Test

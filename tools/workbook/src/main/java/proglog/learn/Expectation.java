@@ -1,0 +1,55 @@
+package proglog.learn;
+
+import java.util.Optional;
+
+/// How a trial of a stage's checks should end. Immutable.
+///
+/// @param words what the failure of a red trial must say; empty if any failure will do
+record Expectation(Stage stage, Trial trial, Verdict verdict, String words) {
+
+    // Of a failure. A terminal wraps a long sentence by itself.
+    private static final int MOST_LINES = 70;
+    private static final int MOST_COLUMNS = 400;
+
+    enum Verdict {
+        RED,
+        GREEN,
+        /// for a kind of check that most stages do not have
+        GREEN_OR_EMPTY
+    }
+
+    /// What is wrong with the trial's part of `outcomes`, if anything.
+    Optional<String> problem(TestProcess.Outcome outcomes) {
+        TestProcess.Outcome outcome = outcomes.of(trial);
+        Findings findings = new Findings(stage, outcome);
+        if (findings.state() == Route.State.UNCHECKED) {
+            String remarks = String.join("\n", findings.remarks());
+            return Optional.of(StageProof.UNCHECKED + stage.name() + ":\n" + remarks);
+        }
+        if (verdict == Verdict.GREEN_OR_EMPTY && outcome.results().isEmpty()) {
+            return Optional.empty();
+        }
+        String said = findings.isGreen() ? "green" : String.join("\n", findings.firstFailure());
+        if (verdict != Verdict.RED) {
+            return findings.isGreen() ? Optional.empty() : should("be green", said);
+        }
+        if (outcome.results().stream().allMatch(Result::isOk) || !said.contains(words)) {
+            return should(words.isEmpty() ? "fail" : "fail with '" + words + "'", said);
+        }
+        return words.isEmpty() || isShort(said)
+                ? Optional.empty()
+                : should(
+                        "fail in at most %s lines of %s characters"
+                                .formatted(MOST_LINES, MOST_COLUMNS),
+                        said);
+    }
+
+    private Optional<String> should(String what, String said) {
+        return Optional.of("%s should %s:\n%s".formatted(trial.name(), what, said));
+    }
+
+    private static boolean isShort(String failure) {
+        return failure.lines().count() <= MOST_LINES
+                && failure.lines().allMatch(line -> line.length() <= MOST_COLUMNS);
+    }
+}
