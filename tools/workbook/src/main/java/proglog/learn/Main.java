@@ -37,7 +37,7 @@ public final class Main {
               check [index]          test your next stages, one stage (index) or one chapter (3)
               check index --debug    test after a debugger attaches on port 5005 (PROGLOG_DEBUG_PORT)
               run 3 [arguments]      run your code of a chapter (3) or a stage (elections)
-              hint index [n]         show the next hint, or hint number n
+              hint [index] [n]       show one more hint, or hint n, for your next stage or the named one
               solution index         show the model answer; --take copies it into your project
               solution 1 file --take copy the model answers of chapters and stages, or of `all`
               exam [--quick]         test your cluster under load and faults, and score it; see --help
@@ -177,9 +177,7 @@ public final class Main {
                             : new StartChapterCommand(workbook, out).run(chapter(rest));
             case "check" -> check(rest, isDebugged);
             case "carry" -> new CheckCommand(workbook, isDebugged, out).carry(chapter(rest));
-            case "hint" ->
-                    new HintCommand(workbook, out)
-                            .run(isStage(rest) ? stage(rest) : exercise(rest), option(rest));
+            case "hint" -> hint(rest);
             case "solution" -> solution(rest);
             case "reset" -> new StartChapterCommand(workbook, out).reset(exercise(rest));
             case "update" -> update(rest);
@@ -221,6 +219,20 @@ public final class Main {
                     "'%s' is an unexpected argument for %s; ./learn help says what follows the command"
                             .formatted(rest.get(most), command));
         }
+    }
+
+    private int hint(List<String> rest) {
+        HintCommand command = new HintCommand(workbook, out);
+        if (rest.isEmpty() || (rest.size() == 1 && rest.getFirst().matches("\\d"))) {
+            return command.run(next(), rest.stream().findFirst());
+        }
+        return command.run(isStage(rest) ? stage(rest) : exercise(rest), option(rest));
+    }
+
+    private Assignment next() {
+        Optional<? extends Assignment> next =
+                isOnStages() ? project().route().road().next() : workbook.next();
+        return next.orElseThrow(() -> new StuckException("nothing is left to do; name a stage or a task"));
     }
 
     private int update(List<String> rest) {
@@ -281,6 +293,9 @@ public final class Main {
     }
 
     private int solution(List<String> rest) {
+        if (rest.isEmpty()) {
+            return solution(List.of(next().id()));
+        }
         List<String> names = rest.stream().filter(word -> !word.equals("--take")).toList();
         if (isTask(names) || project().stages().isEmpty()) {
             requireAtMost(2, "solution", rest);

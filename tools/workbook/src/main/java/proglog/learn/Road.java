@@ -144,6 +144,13 @@ record Road(Route route, Progress progress) {
                 .toList();
     }
 
+    /// The open stage that the reader should write next.
+    Optional<Stage> next() {
+        return Stream.of(detour(), overlooked(), ahead(), skipped())
+                .flatMap(List::stream)
+                .findFirst();
+    }
+
     /// The open stages of the road, from the reader's place on.
     List<Stage> ahead() {
         List<Stage> later = fromThePlaceOn();

@@ -125,6 +125,15 @@ final class RoadTest {
     }
 
     @Test
+    void helpsWithTheNextStageIfNoneIsNamed() {
+        assertThat(toy.learn("hint")).startsWith("0\nhint 1 of 3 for stage sum");
+        assertThat(toy.learn("solution")).contains("./learn solution sum --take");
+
+        toy.learn("start", "extra-sum");
+        assertThat(toy.learn("hint", "3")).startsWith("0\nhint 3 of 3 for stage extra-sum");
+    }
+
+    @Test
     void growsWithTheRoadAndWithASideTrip() throws IOException {
         Path extra = root.resolve(PROJECT + "src/main/java/mylog/toy/Extra.java");
         Folders.emptied(root.resolve(PROJECT + "src"));
