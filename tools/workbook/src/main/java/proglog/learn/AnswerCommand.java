@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// `./learn solution power-cut` and `solution 3`: where the model answer is; with `--take` it
-/// replaces the stage's files in the reader's project.
+/// replaces the stage's files in the reader's project. The reader's road and place stay.
 record AnswerCommand(Project project, PrintStream out) {
 
     /// Prints what one stage changes; for several, says where their chapters' answers are.
@@ -72,16 +72,13 @@ record AnswerCommand(Project project, PrintStream out) {
         }
         Optional<Path> kept = project.replace(own.unlike(answered), answered.unlike(own));
         Route route = project.route();
-        Road road = route.road();
         // A part of guided Raft may still fail by a mistake in another part.
         withEarlier(stages)
                 .filter(stage -> stage.task().isEmpty() || stages.size() > 1)
                 .forEach(stage ->
-                        route.remember(
+                        route.rememberChecked(
                                 stage,
                                 stage.needsMore() ? Route.State.UNCHECKED : Route.State.GREEN));
-        route.chooseRaft(stages.getLast());
-        stages.stream().filter(road::has).forEach(road::passBy);
         kept.ifPresent(folder ->
                 out.printf("your previous files are saved in %s%n", project.shown(folder)));
         out.printf(

@@ -91,9 +91,14 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
     /// The first failure, where to read again, and what to do next.
     List<String> explanation() {
         List<String> lines = new ArrayList<>(firstFailure());
-        lines.add("read again: " + assignment.section().in(assignment.chapter()));
-        lines.add("stuck? ./learn hint " + assignment.shortName());
+        lines.addAll(help(assignment));
         return lines;
+    }
+
+    static List<String> help(Assignment assignment) {
+        return List.of(
+                "read again: " + assignment.section().in(assignment.chapter()),
+                "stuck? ./learn hint " + assignment.shortName());
     }
 
     /// The first failure, and how many there are.

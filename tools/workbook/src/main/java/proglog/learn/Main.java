@@ -318,7 +318,7 @@ public final class Main {
         if (name.equals("all")) {
             return project().stages();
         }
-        return course.chapter(name).stages();
+        return project().route().road().of(course.chapter(name));
     }
 
     // Raft can be written in the project or in ch08-consensus/mine. Either name means the place

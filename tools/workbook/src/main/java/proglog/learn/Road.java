@@ -9,9 +9,10 @@ import java.util.stream.Stream;
 
 /// The road that the reader has chosen, and the reader's place on it. For one thread only.
 ///
-/// The place is the stage of the road that was checked last, so a skipped stage stays behind the
-/// reader once they are in a later chapter. A check of any other stage begins a detour, which lasts
-/// until its stages are green or the reader checks a stage of the road again.
+/// The place is the stage of the road that the reader has started, has made green or has broken
+/// last. A look ahead and a taken answer do not move it. A skipped stage stays behind the reader
+/// once they are in a later chapter. A stage off the road begins a detour, which lasts until its
+/// stages are green or the reader returns to a stage of the road.
 record Road(Route route, Progress progress) {
 
     private static final String CHOSEN = "road";
@@ -93,8 +94,29 @@ record Road(Route route, Progress progress) {
         stopAt(stage);
     }
 
-    /// Notes that a check of several stages is at `stage`.
-    void stopAt(Stage stage) {
+    /// Remembers the result of a check, and moves the reader to `stage` if they are at work on it.
+    void noteCheck(Stage stage, Route.State result) {
+        boolean isWritten = route.isOpen(stage) && result == Route.State.GREEN;
+        boolean isMoved = isWritten || (isReached(stage) && result != Route.State.GREEN);
+        route.rememberChecked(stage, result);
+        if (isMoved) {
+            stopAt(stage);
+        }
+    }
+
+    /// Whether the reader has come as far as `stage`. If not, a check of it is a look ahead.
+    boolean isReached(Stage stage) {
+        Optional<Stage> next = ahead().stream().findFirst();
+        if (has(stage)) {
+            List<Stage> stages = stages();
+            return next.isEmpty() || stages.indexOf(stage) <= stages.indexOf(next.get());
+        }
+        boolean isInALaterChapter =
+                next.filter(one -> one.chapter().number() < stage.chapter().number()).isPresent();
+        return detour().contains(stage) || (!isInALaterChapter && route.openNeeds(stage).isEmpty());
+    }
+
+    private void stopAt(Stage stage) {
         if (has(stage)) {
             progress.put(PLACE, stage.id());
             progress.remove(DETOUR);
@@ -103,8 +125,8 @@ record Road(Route route, Progress progress) {
         }
     }
 
-    /// Moves the reader forwards to `stage`, and never backwards.
-    void passBy(Stage stage) {
+    // Moves the reader forwards to `stage`, and never backwards.
+    private void passBy(Stage stage) {
         if (fromThePlaceOn().contains(stage)) {
             progress.put(PLACE, stage.id());
         }

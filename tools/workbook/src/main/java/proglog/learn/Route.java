@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /// the reader's next step of that. For one thread only.
 ///
 /// A reader writes Raft from an empty class, or guided Raft, or both. The reader's Raft is the one
-/// that was checked last, unless only the other one is complete.
+/// that was started or found green last, unless only the other one is complete.
 final class Route {
 
     /// How far a stage can be.
@@ -30,6 +30,7 @@ final class Route {
     private static final String OWN = "second";
 
     private static final String GREEN = "green.";
+    private static final String CAUGHT = "caught.";
     private static final String UNCHECKED = "unchecked.";
 
     private final Progress progress;
@@ -97,6 +98,24 @@ final class Route {
             progress.put(
                     (state == State.GREEN ? GREEN : UNCHECKED) + stage.id(), fingerprint(stage));
         }
+    }
+
+    /// The same for a verdict of today's checks.
+    void rememberChecked(Stage stage, State state) {
+        if (state == State.GREEN) {
+            progress.put(CAUGHT + stage.id(), String.valueOf(caught(stage)));
+        }
+        remember(stage, state);
+    }
+
+    /// Whether `stage` was green by checks that caught fewer mistakes than today's.
+    boolean hasStricterChecks(Stage stage) {
+        int then = progress.get(CAUGHT + stage.id()).map(Integer::valueOf).orElse(0);
+        return progress.get(GREEN + stage.id()).isPresent() && then < caught(stage);
+    }
+
+    private int caught(Stage stage) {
+        return Mistake.of(answers.course().root(), stage).size();
     }
 
     /// Gives a stage that is new to the project what is remembered of the stage that it was split

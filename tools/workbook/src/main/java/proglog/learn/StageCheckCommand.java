@@ -3,6 +3,7 @@ package proglog.learn;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// `./learn check`, `check 3` and `check power-cut`: the tests of stages on the reader's project,
@@ -43,7 +44,7 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                         .filter(stage ->
                                 due.contains(stage) || (road.has(first) && changed.contains(stage)))
                         .toList();
-        return run(stages, List.of());
+        return run(stages, List.of(), Optional.of(first));
     }
 
     /// One stage. If it is green, the earlier stages whose code has changed follow: those in its
@@ -51,7 +52,6 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
     int run(Stage stage) {
         Route route = project.route();
         Road road = route.road();
-        road.goTo(stage);
         List<Stage> all = road.of(stage.chapter());
         boolean isLast =
                 all.stream().dropWhile(other -> !other.equals(stage)).skip(1).noneMatch(road::has);
@@ -61,27 +61,25 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                         .filter(other ->
                                 !other.equals(stage) && route.state(other) == Route.State.CHANGED)
                         .toList();
-        return run(List.of(stage), changed);
+        return run(List.of(stage), changed, Optional.of(stage));
     }
 
     int run(Chapter chapter) {
-        return run(project.route().road().of(chapter), List.of());
+        return run(project.route().road().of(chapter), List.of(), Optional.empty());
     }
 
-    private int run(List<Stage> stages, List<Stage> again) {
+    // `current` is the stage that the reader is writing.
+    private int run(List<Stage> stages, List<Stage> again, Optional<Stage> current) {
         new ProjectUpdate(project, out).include(stages);
         Route route = project.route();
-        Road road = route.road();
-        road.stopAt(stages.stream().filter(road::has).findFirst().orElse(stages.getFirst()));
-        int exitCode = check(stages, route);
+        int exitCode = check(stages, current, route);
         if (exitCode == 0 && !again.isEmpty()) {
             out.printf("checking that your changes have not broken %s ...%n", Stage.names(again));
-            exitCode = check(again, route);
+            exitCode = check(again, current, route);
         }
         if (exitCode == 1) {
             return exitCode;
         }
-        stages.stream().filter(road::has).forEach(road::passBy);
         if (exitCode == 0) {
             out.printf("see it run: %s%n", stages.getLast().demo());
         }
@@ -89,22 +87,17 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         return exitCode;
     }
 
-    private int check(List<Stage> stages, Route route) {
+    private int check(List<Stage> stages, Optional<Stage> current, Route route) {
         TestProcess.Outcome outcome = outcome(stages, route);
         boolean isChecked = true;
         for (Stage stage : stages) {
             Findings findings = new Findings(stage, outcome);
-            route.remember(stage, findings.state());
             if (findings.state() == Route.State.OPEN) {
-                route.road().stopAt(stage);
-                out.printf("%s: %s%n", stage.name(), stage.section().title());
-                findings.explanation().forEach(out::println);
-                outcome.printedIn()
-                        .ifPresent(file ->
-                                out.printf("what your code printed: %s%n", project.shown(file)));
-                new StageProgress(project, out).sayWhatIsNeeded(route, stage);
+                fail(stage, findings, current, route);
                 return 1;
             }
+            current.filter(stage::equals).ifPresent(route::chooseRaft);
+            route.road().noteCheck(stage, findings.state());
             isChecked &= findings.isGreen();
             String title = stage.name() + ", " + stage.section().title();
             out.println(
@@ -114,6 +107,33 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
             findings.remarks().forEach(out::println);
         }
         return isChecked ? 0 : 2;
+    }
+
+    // If the code for the current stage has broken an earlier one, the current stage is not done.
+    private void fail(Stage stage, Findings findings, Optional<Stage> current, Route route) {
+        boolean isStricter = route.hasStricterChecks(stage);
+        Stage blamed =
+                current.filter(later -> later.buildsOn(stage))
+                        .filter(_ -> !isStricter && route.state(stage) == Route.State.CHANGED)
+                        .orElse(stage);
+        out.printf("%s: %s%n", stage.name(), stage.section().title());
+        findings.firstFailure().forEach(out::println);
+        if (isStricter) {
+            out.printf("the checks have become stricter since %s was green, so this mistake may be an old one%n", stage.name());
+        } else if (!blamed.equals(stage)) {
+            out.printf("%s was green, so look first at what you have changed for %s%n", stage.name(), blamed.name());
+        }
+        Findings.help(blamed).forEach(out::println);
+        findings.outcome()
+                .printedIn()
+                .ifPresent(file -> out.printf("what your code printed: %s%n", project.shown(file)));
+        Road road = route.road();
+        boolean isALook = !road.isReached(blamed);
+        road.noteCheck(blamed, Route.State.OPEN);
+        new StageProgress(project, out).sayWhatIsNeeded(route, blamed);
+        road.next()
+                .filter(_ -> isALook)
+                .ifPresent(next -> out.printf("you are still at %s; to skip ahead, run ./learn start %s%n", next.name(), blamed.shortName()));
     }
 
     private TestProcess.Outcome outcome(List<Stage> stages, Route route) {

@@ -2,6 +2,7 @@ package proglog.learn;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,21 +49,32 @@ record TestPlan(Project project) {
     private Stream<String> lines() {
         Route route = project.route();
         Road road = route.road();
-        List<Stage> ahead = road.ahead();
+        List<Stage> unfinished = unfinished(route);
         List<Stage> detour = road.detour();
-        List<Stage> others =
-                route.map().stages().stream()
-                        .filter(stage ->
-                                !route.isMissing(stage)
-                                        && !ahead.contains(stage)
-                                        && !detour.contains(stage))
-                        .toList();
-        Predicate<Stage> isBehind = stage -> road.has(stage) || !route.isOpen(stage);
+        List<Stage> skipped = new ArrayList<>(road.skipped());
+        skipped.removeAll(road.overlooked());
+        Predicate<Stage> isAhead = stage -> road.has(stage) && !skipped.contains(stage);
+        List<Stage> held = route.map().stages().stream().filter(stage -> !route.isMissing(stage)).toList();
         return Stream.of(
-                line("behind", others.stream().filter(isBehind)),
+                line("behind", held.stream().filter(stage -> !unfinished.contains(stage))),
                 line("detour", detour.stream()),
-                line("ahead", ahead.stream()),
-                line("aside", others.stream().filter(isBehind.negate())));
+                line("ahead", unfinished.stream().filter(isAhead)),
+                line("aside", held.stream().filter(unfinished::contains).filter(isAhead.negate()).filter(stage -> !detour.contains(stage))));
+    }
+
+    // The open stages, and those whose taken answer cannot pass before an open stage is written.
+    private static List<Stage> unfinished(Route route) {
+        boolean usesOwnRaft = route.usesOwnRaft();
+        List<Stage> unfinished = new ArrayList<>();
+        for (Stage stage : route.map().stages()) {
+            if (route.isOpen(stage)
+                    || route.map().needs(stage).stream()
+                            .filter(need -> usesOwnRaft || !need.isOfOwnRaft())
+                            .anyMatch(unfinished::contains)) {
+                unfinished.add(stage);
+            }
+        }
+        return unfinished;
     }
 
     private static String line(String part, Stream<Stage> stages) {

@@ -167,6 +167,38 @@ final class RoadTest {
     }
 
     @Test
+    void keepsTheRoadAndThePlaceWhenAnAnswerIsTaken() throws IOException {
+        new TestPlan(project()).create();
+
+        assertThat(toy.learn("solution", "machine", "--take"))
+                .contains("next: stage sum")
+                .doesNotContain("behind you");
+        assertThat(toy.read(PROJECT + TestPlan.FILE))
+                .contains("behind =\n", "ahead = Stage3aTest Stage8rTest Stage8wTest Stage8hTest\n");
+
+        toy.learn("solution", "3", "--take");
+        assertThat(project().route().stagesIn(Route.State.GREEN)).containsExactly(stage("3a"), stage("8h"));
+    }
+
+    @Test
+    void keepsTheRoadAndThePlaceWhenTheReaderLooksAhead() {
+        for (String later : List.of("8h", "8a", "3b")) {
+            project().route().road().noteCheck(stage(later), Route.State.OPEN);
+
+            assertThat(toy.learn()).contains("0 of 4 stages", "next: stage sum").doesNotContain("behind you");
+        }
+    }
+
+    @Test
+    void setsTheTestsOfSkippedStagesAside() throws IOException {
+        new TestPlan(project()).create();
+
+        toy.learn("start", "elections");
+
+        assertThat(toy.read(PROJECT + TestPlan.FILE)).contains("behind =\n", "aside = Stage3aTest ");
+    }
+
+    @Test
     void offersWhatATakenAnswerNeeds() {
         assertThat(toy.learn("solution", "3c", "--take")).contains("next: stage sum");
 

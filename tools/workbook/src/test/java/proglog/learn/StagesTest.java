@@ -36,6 +36,24 @@ final class StagesTest {
     }
 
     @Test
+    void blamesTheStageWhoseCodeHasBrokenAnEarlierOneUnlessTheChecksAreStricter() throws IOException {
+        String lesson = toy.read("ch03-toy/README.md");
+        toy.write("ch03-toy/README.md", lesson.replace("<!-- writes: Extra.java -->", ""));
+        toy.write("tools/course/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
+        toy.learn("solution", "3a", "--take");
+        toy.write(PROJECT + SUM, ToyStages.type("Sum", 5));
+
+        assertThat(toy.learn("check", "3b"))
+                .startsWith("1\n")
+                .contains("changed for stage extra-sum", "./learn hint extra-sum");
+        assertThat(toy.learn()).contains("next: stage extra-sum");
+
+        toy.write("tools/course/mistakes/3a-five.txt", "");
+        assertThat(toy.learn("check"))
+                .contains("stricter since stage sum was green", "./learn hint sum");
+    }
+
+    @Test
     void neverCountsACheckThatCouldNotRunAsGreen() {
         assertThat(toy.learn("solution", "3", "--take")).contains("not checked yet: Stage image");
 
