@@ -3,7 +3,11 @@ package proglog.learn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +19,7 @@ record TestPlan(Project project) {
     static final String FILE = "src/test/resources/junit-platform.properties";
 
     private static final String KEY = "proglog.stages.";
+    private static final String GENERATOR = "junit.jupiter.displayname.generator.default";
     private static final String SETTINGS =
             """
             # A run of all tests follows your road, and skips what comes after the first stage that fails.
@@ -38,16 +43,35 @@ record TestPlan(Project project) {
         if (!before.contains(KEY)) {
             return;
         }
+        Route route = project.route();
         String after =
-                Stream.concat(before.lines().filter(line -> !line.startsWith(KEY)), lines())
+                Stream.of(
+                                before.lines().filter(line -> !line.startsWith(KEY)),
+                                Stream.of(GENERATOR + " = proglog.course.StageTitles").filter(_ -> !before.contains(GENERATOR)),
+                                parts(route),
+                                titles(route))
+                        .flatMap(lines -> lines)
                         .collect(Collectors.joining("\n", "", "\n"));
         if (!after.equals(before)) {
             write(after);
         }
     }
 
-    private Stream<String> lines() {
-        Route route = project.route();
+    // Guided Raft stands first in its chapter, but is numbered last.
+    private static Stream<String> titles(Route route) {
+        Map<Integer, Integer> counts = new HashMap<>();
+        List<String> titles = new ArrayList<>();
+        for (Stage stage : route.map().stages().stream().sorted(Comparator.comparing(Stage::isOfGuidedRaft)).toList()) {
+            int chapter = stage.chapter().number();
+            int place = counts.merge(chapter, 1, Integer::sum);
+            if (!route.isMissing(stage)) {
+                titles.add(String.format(Locale.ROOT, "%stitle.%s = %02d.%02d %s", KEY, stage.test(), chapter, place, stage.shortName()));
+            }
+        }
+        return titles.stream();
+    }
+
+    private static Stream<String> parts(Route route) {
         Road road = route.road();
         List<Stage> unfinished = unfinished(route);
         List<Stage> detour = road.detour();

@@ -199,6 +199,17 @@ final class RoadTest {
     }
 
     @Test
+    void numbersTheTestsInTheOrderOfTheLesson() throws IOException {
+        new TestPlan(project()).create();
+        new TestPlan(project()).refresh();
+        new TestPlan(project()).refresh();
+
+        assertThat(toy.read(PROJECT + TestPlan.FILE))
+                .containsOnlyOnce("proglog.course.StageTitles")
+                .contains("Stage8rTest = 08.01 elections\n", "Stage8hTest = 08.03 machine\n");
+    }
+
+    @Test
     void offersWhatATakenAnswerNeeds() {
         assertThat(toy.learn("solution", "3c", "--take")).contains("next: stage sum");
 
