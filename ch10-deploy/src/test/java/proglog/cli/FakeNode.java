@@ -66,6 +66,7 @@ import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
+import proglog.logs.v1.MoveLogRequest;
 import proglog.logs.v1.RecoverLogRequest;
 import proglog.logs.v1.ResetGroupRequest;
 import proglog.logs.v1.ResetGroupResponse;
@@ -241,6 +242,12 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     public void deleteLog(DeleteLogRequest request, StreamObserver<DeleteLogResponse> call) {
         changes.add("delete " + LOG.get());
         respond(call, DeleteLogResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void moveLog(MoveLogRequest request, StreamObserver<LogInfo> call) {
+        changes.add("move " + LOG.get());
+        respond(call, info());
     }
 
     @Override

@@ -3,8 +3,9 @@ package proglog.cli;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentSkipListMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -20,7 +21,7 @@ import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 
-/// `proglog log move`: moves replicas of partitions off a node, one after the other.
+/// `proglog log move`: moves replicas of partitions off a node, a few at a time.
 @Command(
         name = "move",
         mixinStandardHelpOptions = true,
@@ -28,7 +29,7 @@ import proglog.logs.v1.LogInfo;
                 "Moves replicas off a node, which may be permanently down. A new"
                         + " replica catches up before the old replica is deleted, and the partition"
                         + " accepts appends meanwhile. If the command is interrupted, the"
-                        + " current move continues; run the command again for the remaining"
+                        + " current moves continue; run the command again for the remaining"
                         + " logs. The opposite move cancels a move.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -46,6 +47,8 @@ import proglog.logs.v1.LogInfo;
         })
 final class MoveCommand extends ClientCommand {
 
+    // As many as a rebalance. A move is given up if it makes no progress, and not for its length.
+    private static final FanOut MOVES = FanOut.CALLS.atMost(4).allowing(Duration.ofDays(7));
     private static final Duration PERIOD = Duration.ofMillis(200);
 
     private static final Duration PATIENCE = Duration.ofMinutes(30); // a snapshot shows no progress
@@ -71,6 +74,8 @@ final class MoveCommand extends ClientCommand {
                             + " with the fewest replicas.")
     private Optional<String> to = Optional.empty();
 
+    private final Map<String, String> states = new ConcurrentSkipListMap<>(); // of running moves
+
     MoveCommand(CommandContext context) {
         super(context);
     }
@@ -89,25 +94,27 @@ final class MoveCommand extends ClientCommand {
                             .formatted(
                                     from, names.isEmpty() ? "any log" : String.join(", ", names)));
         }
-        for (LogInfo log : there) {
-            String name = log.getName();
-            LogInfo begun =
-                    change(
-                            "the move of '%s'".formatted(name),
-                            "log describe " + name,
-                            () -> logs.move(name, from, to));
-            changed();
-            LogInfo moved = await(logs, begun);
-            out().println(
-                            "%s is on %s"
-                                    .formatted(
-                                            log.getName(),
-                                            moved.getCopiesList().stream()
-                                                    .map(CopyInfo::getNode)
-                                                    .collect(Collectors.joining(", "))));
-            StandardOutput.requireWritten(out());
-        }
+        String what = "replicas to leave " + from;
+        WaitNotice.waitFor(what);
+        WaitNotice.explainBy(_ -> String.join("; ", states.values()));
+        MOVES.forEach(
+                there,
+                log -> await(logs, begin(logs, log.getName())),
+                moved -> {
+                    List<String> nodes = moved.getCopiesList().stream().map(CopyInfo::getNode).toList();
+                    out().println("%s is on %s".formatted(moved.getName(), String.join(", ", nodes)));
+                    out().flush();
+                    WaitNotice.waitFor(what);
+                });
+        StandardOutput.requireWritten(out());
         return ExitCode.OK;
+    }
+
+    // One at a time, so that the choice of each target counts the moves before it.
+    private synchronized LogInfo begin(Logs logs, String name) {
+        LogInfo begun = change("the move of '%s'".formatted(name), "log describe " + name, () -> logs.move(name, from, to));
+        changed();
+        return begun;
     }
 
     private static List<LogInfo> all(Logs logs) throws IOException {
@@ -152,8 +159,9 @@ final class MoveCommand extends ClientCommand {
                             .orElse(
                                     "the new replica is at offset %s of %s"
                                             .formatted(copied(log), log.getNext()));
-            WaitNotice.explainBy(_ -> state);
+            states.put(log.getName(), log.getName() + ": " + state);
         }
+        states.remove(log.getName());
         return log;
     }
 
