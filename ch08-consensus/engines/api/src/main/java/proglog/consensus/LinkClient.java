@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.HostPort;
 import proglog.security.MutualTls;
 
@@ -76,6 +77,9 @@ final class LinkClient implements AutoCloseable {
             }
             opened.read(_ -> {});
         } catch (IOException | RuntimeException failure) {
+            if (failure instanceof RuntimeException && !isClosed) {
+                BackgroundFailures.report("link-out", failure);
+            }
             if (++failures == FAILURES_TO_LOG && !isClosed) {
                 logger.warn("no link to {}, so entries use gRPC: {}", address, failure.toString());
             }

@@ -6,12 +6,14 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.error.RaftError;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.storage.SegmentInfo;
@@ -84,6 +86,9 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
                 }
                 if (!isBusy(status) && !isFailing.getAndSet(true)) {
                     logger.warn("the snapshot failed, retrying: {}", status.getErrorMsg());
+                }
+                if (!isBusy(status) && next(pauseMillis) == pauseMillis) { // retries do not help
+                    BackgroundFailures.report("raft-snapshot", new IOException(status.getErrorMsg()));
                 }
                 later(pauseMillis, () -> take(last, next(pauseMillis)));
             });
