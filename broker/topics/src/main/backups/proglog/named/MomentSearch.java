@@ -23,7 +23,7 @@ import proglog.LogUnavailableException;
 ///                                                    the moment
 /// ```
 ///
-/// A busy cluster never stands still, so the nodes hold back their proposals for the last rounds.
+/// A busy cluster always has a proposal in flight, so the nodes hold back their proposals for the last rounds.
 /// The result does not depend on that: a node that misses the hold, or a new leader, only costs a
 /// further round. The design needs nothing of transactions, groups or trims, since a restore is
 /// then like a power cut of all nodes at that moment.
