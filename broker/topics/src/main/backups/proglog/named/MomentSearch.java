@@ -23,10 +23,10 @@ import proglog.LogUnavailableException;
 ///                                                    the moment
 /// ```
 ///
-/// A busy cluster always has a proposal in flight, so the nodes hold back their proposals for the last rounds.
-/// The result does not depend on that: a node that misses the hold, or a new leader, only costs a
-/// further round. The design needs nothing of transactions, groups or trims, since a restore is
-/// then like a power cut of all nodes at that moment.
+/// A busy cluster always has a proposal in flight, so the nodes hold back their proposals for the
+/// last rounds. The result does not depend on that: a node that misses the hold, or a new leader,
+/// only costs a further round. The design needs nothing of transactions, groups or trims, since a
+/// restore is then like a power cut of all nodes at that moment.
 final class MomentSearch {
 
     /// How long the search goes on without progress.

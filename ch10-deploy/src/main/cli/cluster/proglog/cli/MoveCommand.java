@@ -101,8 +101,11 @@ final class MoveCommand extends ClientCommand {
                 there,
                 log -> await(logs, begin(logs, log.getName())),
                 moved -> {
-                    List<String> nodes = moved.getCopiesList().stream().map(CopyInfo::getNode).toList();
-                    out().println("%s is on %s".formatted(moved.getName(), String.join(", ", nodes)));
+                    List<String> nodes =
+                            moved.getCopiesList().stream().map(CopyInfo::getNode).toList();
+                    out().println(
+                                    "%s is on %s"
+                                            .formatted(moved.getName(), String.join(", ", nodes)));
                     out().flush();
                     WaitNotice.waitFor(what);
                 });
@@ -112,7 +115,11 @@ final class MoveCommand extends ClientCommand {
 
     // One at a time, so that the choice of each target counts the moves before it.
     private synchronized LogInfo begin(Logs logs, String name) {
-        LogInfo begun = change("the move of '%s'".formatted(name), "log describe " + name, () -> logs.move(name, from, to));
+        LogInfo begun =
+                change(
+                        "the move of '%s'".formatted(name),
+                        "log describe " + name,
+                        () -> logs.move(name, from, to));
         changed();
         return begun;
     }

@@ -65,7 +65,10 @@ public final class RoadOrder
         context.getExecutionException().ifPresent(cause -> testFailed(context, cause));
         if (part(context).filter(part -> !part.equals(ASIDE)).isPresent()) {
             reasonsToSkip(context)
-                    .put(ASIDE, "skipped, or not on your road; run it alone, or begin it with ./learn start");
+                    .put(
+                            ASIDE,
+                            "skipped, or not on your road; run it alone, or begin it with ./learn"
+                                    + " start");
         }
     }
 

@@ -232,7 +232,8 @@ public final class Main {
     private Assignment next() {
         Optional<? extends Assignment> next =
                 isOnStages() ? project().route().road().next() : workbook.next();
-        return next.orElseThrow(() -> new StuckException("nothing is left to do; name a stage or a task"));
+        return next.orElseThrow(
+                () -> new StuckException("nothing is left to do; name a stage or a task"));
     }
 
     private int update(List<String> rest) {

@@ -36,7 +36,8 @@ record ProofPlan(
         Path chapter = first.chapter().folder();
         Path notes = chapter.resolve(StageProof.TARGET, "run-" + first.id());
         TestProcess.Outcome outcome =
-                TestProcess.ofStages(library, ofGuidedRaft ? chapter : notes, below, notes, PATIENCE)
+                TestProcess.ofStages(
+                                library, ofGuidedRaft ? chapter : notes, below, notes, PATIENCE)
                         .run(some.stream().map(Expectation::trial).toList());
         List<String> problems = new ArrayList<>();
         outcome.hung().ifPresent(test -> problems.add("%s did not end".formatted(test)));

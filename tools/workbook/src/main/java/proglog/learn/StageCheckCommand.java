@@ -119,9 +119,14 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         out.printf("%s: %s%n", stage.name(), stage.section().title());
         findings.firstFailure().forEach(out::println);
         if (isStricter) {
-            out.printf("the checks have become stricter since %s was green, so this mistake may be an old one%n", stage.name());
+            out.printf(
+                    "the checks have become stricter since %s was green, so this mistake may be an"
+                            + " old one%n",
+                    stage.name());
         } else if (!blamed.equals(stage)) {
-            out.printf("%s was green, so look first at what you have changed for %s%n", stage.name(), blamed.name());
+            out.printf(
+                    "%s was green, so look first at what you have changed for %s%n",
+                    stage.name(), blamed.name());
         }
         Findings.help(blamed).forEach(out::println);
         findings.outcome()
@@ -133,7 +138,10 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         new StageProgress(project, out).sayWhatIsNeeded(route, blamed);
         road.next()
                 .filter(_ -> isALook)
-                .ifPresent(next -> out.printf("you are still at %s; to skip ahead, run ./learn start %s%n", next.name(), blamed.shortName()));
+                .ifPresent(next ->
+                        out.printf(
+                                "you are still at %s; to skip ahead, run ./learn start %s%n",
+                                next.name(), blamed.shortName()));
     }
 
     private TestProcess.Outcome outcome(List<Stage> stages, Route route) {

@@ -34,8 +34,7 @@ public final class StageProof {
     private final List<String> problems = new ArrayList<>();
     private final List<Expectation> expected = new ArrayList<>();
 
-    StageProof(
-            Course course, ProjectCompiler compiler, Chapter chapter, boolean isThorough) {
+    StageProof(Course course, ProjectCompiler compiler, Chapter chapter, boolean isThorough) {
         this.chapter = chapter;
         this.stages = chapter.stages();
         this.answers = new Answers(course);
@@ -85,7 +84,8 @@ public final class StageProof {
 
     /// What was planned since the last call.
     ProofPlan takePlan() {
-        ProofPlan plan = new ProofPlan(library, below, List.copyOf(problems), List.copyOf(expected));
+        ProofPlan plan =
+                new ProofPlan(library, below, List.copyOf(problems), List.copyOf(expected));
         problems.clear();
         expected.clear();
         return plan;
@@ -135,7 +135,8 @@ public final class StageProof {
         trial("the model answer's score", answers.with(blank, stages), stage)
                 .filter(_ -> isWhole(stage))
                 .map(trial -> trial.tagged("score").with("-Dproglog.course.model=true"))
-                .ifPresent(trial -> expected.add(new Expectation(stage, trial, Verdict.GREEN_OR_EMPTY, "")));
+                .ifPresent(trial ->
+                        expected.add(new Expectation(stage, trial, Verdict.GREEN_OR_EMPTY, "")));
         List<Mistake> mistakes = Mistake.of(library.root(), stage);
         CourseMap map = CourseMap.of(answers.course());
         if (!map.sideTrips().contains(map.place(stage).way())) {
@@ -157,21 +158,25 @@ public final class StageProof {
     /// Plans only that these mistakes fail with their words.
     void planMistakes(Stage stage, List<Mistake> mistakes) {
         ProjectFiles answer = answer(stage);
-        trial("the answer", answer, stage).ifPresent(right -> {
-            for (Mistake mistake : mistakes) {
-                try {
-                    ProjectFiles wrong = mistake.in(answer);
-                    if (isWhole(stage) || mistake.equals(mistakes.getFirst())) {
-                        Trial trial = changed(right, answer, wrong, stage).called(called(mistake.name(), stage));
-                        expect(stage, trial, Optional.of(mistake.words()));
-                    } else {
-                        compiler.compile(wrong.unlike(answer), below.behind(right.variant()));
+        trial("the answer", answer, stage)
+                .ifPresent(right -> {
+                    for (Mistake mistake : mistakes) {
+                        try {
+                            ProjectFiles wrong = mistake.in(answer);
+                            if (isWhole(stage) || mistake.equals(mistakes.getFirst())) {
+                                Trial trial =
+                                        changed(right, answer, wrong, stage)
+                                                .called(called(mistake.name(), stage));
+                                expect(stage, trial, Optional.of(mistake.words()));
+                            } else {
+                                compiler.compile(
+                                        wrong.unlike(answer), below.behind(right.variant()));
+                            }
+                        } catch (StuckException e) {
+                            problems.add("%s: %s".formatted(mistake.name(), e.getMessage()));
+                        }
                     }
-                } catch (StuckException e) {
-                    problems.add("%s: %s".formatted(mistake.name(), e.getMessage()));
-                }
-            }
-        });
+                });
     }
 
     // Compiles only the changed files and those that name them, ahead of the answer's classes.
@@ -182,9 +187,12 @@ public final class StageProof {
         }
         ProjectFiles affected =
                 changed.texts().keySet().stream()
-                        .map(name -> wrong.below(ProjectFiles.JAVA).having(name.replaceAll(".*/|\\.java", "")))
+                        .map(name ->
+                                wrong.below(ProjectFiles.JAVA)
+                                        .having(name.replaceAll(".*/|\\.java", "")))
                         .reduce(changed, ProjectFiles::with);
-        List<Path> classes = new ArrayList<>(compiler.compile(affected, below.behind(right.variant())));
+        List<Path> classes =
+                new ArrayList<>(compiler.compile(affected, below.behind(right.variant())));
         classes.addAll(right.variant());
         return right.on(classes);
     }
@@ -197,8 +205,17 @@ public final class StageProof {
         for (Path folder : otherAnswers(stage)) {
             ProjectFiles other = answers.flat(stage, folder);
             if (!other.texts().isEmpty()) {
-                ProjectFiles files = answer(stage).replacing(answers.isWrittenIn(stage), answers.completed(stage, other));
-                expectIfWhole(stage, "the other answer " + folder.getFileName(), files, stage, Optional.empty());
+                ProjectFiles files =
+                        answer(stage)
+                                .replacing(
+                                        answers.isWrittenIn(stage),
+                                        answers.completed(stage, other));
+                expectIfWhole(
+                        stage,
+                        "the other answer " + folder.getFileName(),
+                        files,
+                        stage,
+                        Optional.empty());
             }
         }
     }
@@ -267,8 +284,7 @@ public final class StageProof {
     }
 
     private void expect(String name, ProjectFiles files, Stage stage, Optional<String> words) {
-        trial(name, files, stage)
-                .ifPresent(trial -> expect(stage, trial, words));
+        trial(name, files, stage).ifPresent(trial -> expect(stage, trial, words));
     }
 
     private void expect(Stage stage, Trial trial, Optional<String> words) {
@@ -309,7 +325,8 @@ public final class StageProof {
         if (!Files.exists(project) && !stage.writes().isEmpty()) {
             files.writeTo(project);
         }
-        List<Path> classes = new ArrayList<>(compiler.compile(starter.below(folder).with(files), base));
+        List<Path> classes =
+                new ArrayList<>(compiler.compile(starter.below(folder).with(files), base));
         classes.add(project.resolve(ProjectFiles.RESOURCES));
         return Trial.ofStages(List.of(test))
                 .tagged("!optional")

@@ -47,7 +47,8 @@ record TestPlan(Project project) {
         String after =
                 Stream.of(
                                 before.lines().filter(line -> !line.startsWith(KEY)),
-                                Stream.of(GENERATOR + " = proglog.course.StageTitles").filter(_ -> !before.contains(GENERATOR)),
+                                Stream.of(GENERATOR + " = proglog.course.StageTitles")
+                                        .filter(_ -> !before.contains(GENERATOR)),
                                 parts(route),
                                 titles(route))
                         .flatMap(lines -> lines)
@@ -61,11 +62,22 @@ record TestPlan(Project project) {
     private static Stream<String> titles(Route route) {
         Map<Integer, Integer> counts = new HashMap<>();
         List<String> titles = new ArrayList<>();
-        for (Stage stage : route.map().stages().stream().sorted(Comparator.comparing(Stage::isOfGuidedRaft)).toList()) {
+        for (Stage stage :
+                route.map().stages().stream()
+                        .sorted(Comparator.comparing(Stage::isOfGuidedRaft))
+                        .toList()) {
             int chapter = stage.chapter().number();
             int place = counts.merge(chapter, 1, Integer::sum);
             if (!route.isMissing(stage)) {
-                titles.add(String.format(Locale.ROOT, "%stitle.%s = %02d.%02d %s", KEY, stage.test(), chapter, place, stage.shortName()));
+                titles.add(
+                        String.format(
+                                Locale.ROOT,
+                                "%stitle.%s = %02d.%02d %s",
+                                KEY,
+                                stage.test(),
+                                chapter,
+                                place,
+                                stage.shortName()));
             }
         }
         return titles.stream();
@@ -78,12 +90,18 @@ record TestPlan(Project project) {
         List<Stage> skipped = new ArrayList<>(road.skipped());
         skipped.removeAll(road.overlooked());
         Predicate<Stage> isAhead = stage -> road.has(stage) && !skipped.contains(stage);
-        List<Stage> held = route.map().stages().stream().filter(stage -> !route.isMissing(stage)).toList();
+        List<Stage> held =
+                route.map().stages().stream().filter(stage -> !route.isMissing(stage)).toList();
         return Stream.of(
                 line("behind", held.stream().filter(stage -> !unfinished.contains(stage))),
                 line("detour", detour.stream()),
                 line("ahead", unfinished.stream().filter(isAhead)),
-                line("aside", held.stream().filter(unfinished::contains).filter(isAhead.negate()).filter(stage -> !detour.contains(stage))));
+                line(
+                        "aside",
+                        held.stream()
+                                .filter(unfinished::contains)
+                                .filter(isAhead.negate())
+                                .filter(stage -> !detour.contains(stage))));
     }
 
     // The open stages, and those whose taken answer cannot pass before an open stage is written.

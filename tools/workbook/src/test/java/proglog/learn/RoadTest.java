@@ -174,10 +174,12 @@ final class RoadTest {
                 .contains("next: stage sum")
                 .doesNotContain("behind you");
         assertThat(toy.read(PROJECT + TestPlan.FILE))
-                .contains("behind =\n", "ahead = Stage3aTest Stage8rTest Stage8wTest Stage8hTest\n");
+                .contains(
+                        "behind =\n", "ahead = Stage3aTest Stage8rTest Stage8wTest Stage8hTest\n");
 
         toy.learn("solution", "3", "--take");
-        assertThat(project().route().stagesIn(Route.State.GREEN)).containsExactly(stage("3a"), stage("8h"));
+        assertThat(project().route().stagesIn(Route.State.GREEN))
+                .containsExactly(stage("3a"), stage("8h"));
     }
 
     @Test
@@ -185,7 +187,9 @@ final class RoadTest {
         for (String later : List.of("8h", "8a", "3b")) {
             project().route().road().noteCheck(stage(later), Route.State.OPEN);
 
-            assertThat(toy.learn()).contains("0 of 4 stages", "next: stage sum").doesNotContain("behind you");
+            assertThat(toy.learn())
+                    .contains("0 of 4 stages", "next: stage sum")
+                    .doesNotContain("behind you");
         }
     }
 
@@ -195,7 +199,8 @@ final class RoadTest {
 
         toy.learn("start", "elections");
 
-        assertThat(toy.read(PROJECT + TestPlan.FILE)).contains("behind =\n", "aside = Stage3aTest ");
+        assertThat(toy.read(PROJECT + TestPlan.FILE))
+                .contains("behind =\n", "aside = Stage3aTest ");
     }
 
     @Test

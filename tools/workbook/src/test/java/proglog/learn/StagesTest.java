@@ -36,7 +36,8 @@ final class StagesTest {
     }
 
     @Test
-    void blamesTheStageWhoseCodeHasBrokenAnEarlierOneUnlessTheChecksAreStricter() throws IOException {
+    void blamesTheStageWhoseCodeHasBrokenAnEarlierOneUnlessTheChecksAreStricter()
+            throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write("ch03-toy/README.md", lesson.replace("<!-- writes: Extra.java -->", ""));
         toy.write("tools/course/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
@@ -134,7 +135,8 @@ final class StagesTest {
 
         assertThat(new Rules(stage, Mistake.of(root, stage)).problems())
                 .containsExactly(
-                        "3c-has-no-java should quote at least 4 words of its lesson, not: image must have Java",
+                        "3c-has-no-java should quote at least 4 words of its lesson, not: image"
+                                + " must have Java",
                         "no mistake of stage image breaks the rule: It must be small.");
         assertThat(new Rules(stage, List.of(new Mistake("3c-mute", ""))).problems())
                 .contains("3c-mute has no line 'rule: '");
@@ -148,16 +150,24 @@ final class StagesTest {
         toy.write("tools/course/mistakes/3a-other.txt", mistake.formatted("{"));
 
         assertThat(toy.learn("prove", "3a-five", "3a-four"))
-                .isEqualTo("1\n3a-four, in stage sum should fail with 'expected':\ngreen\nstage sum: 2 mistakes, 1 problems\n");
+                .isEqualTo(
+                        "1\n"
+                                + "3a-four, in stage sum should fail with 'expected':\n"
+                                + "green\n"
+                                + "stage sum: 2 mistakes, 1 problems\n");
         assertThat(toy.learn("prove", "3a-six")).startsWith("2\n").contains("no mistake 3a-six");
     }
 
     private void writeRules(String prose, String quote) throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
-        toy.write("ch03-toy/README.md", lesson.replace("Dockerfile -->", "Dockerfile -->\n\n" + prose));
+        toy.write(
+                "ch03-toy/README.md",
+                lesson.replace("Dockerfile -->", "Dockerfile -->\n\n" + prose));
         toy.write(
                 "tools/course/mistakes/3c-has-no-java.txt",
-                "says: has no Java\n" + quote + "in: Dockerfile\n<<<<\njava\n====\nscratch\n>>>>\n");
+                "says: has no Java\n"
+                        + quote
+                        + "in: Dockerfile\n<<<<\njava\n====\nscratch\n>>>>\n");
     }
 
     @Test

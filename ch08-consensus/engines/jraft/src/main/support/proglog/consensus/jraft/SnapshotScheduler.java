@@ -88,7 +88,8 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
                     logger.warn("the snapshot failed, retrying: {}", status.getErrorMsg());
                 }
                 if (!isBusy(status) && next(pauseMillis) == pauseMillis) { // retries do not help
-                    BackgroundFailures.report("raft-snapshot", new IOException(status.getErrorMsg()));
+                    BackgroundFailures.report(
+                            "raft-snapshot", new IOException(status.getErrorMsg()));
                 }
                 later(pauseMillis, () -> take(last, next(pauseMillis)));
             });
