@@ -71,7 +71,8 @@ public final class StageProof {
         if (stages.isEmpty()) {
             return List.of(chapter.name() + " has no stages");
         }
-        try (ProjectCompiler compiler = compiler(CourseLibrary.build(root, System.out), chapter)) {
+        CourseLibrary library = CourseLibrary.build(root, System.out);
+        try (ProjectCompiler compiler = compiler(library, chapter)) {
             StageProof proof = new StageProof(course, compiler, chapter, isThorough);
             stages.forEach(proof::plan);
             return proof.takePlan().run();

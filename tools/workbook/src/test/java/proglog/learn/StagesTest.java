@@ -151,10 +151,12 @@ final class StagesTest {
 
         assertThat(toy.learn("prove", "3a-five", "3a-four"))
                 .isEqualTo(
-                        "1\n"
-                                + "3a-four, in stage sum should fail with 'expected':\n"
-                                + "green\n"
-                                + "stage sum: 2 mistakes, 1 problems\n");
+                        """
+                        1
+                        3a-four, in stage sum should fail with 'expected':
+                        green
+                        stage sum: 2 mistakes, 1 problems
+                        """);
         assertThat(toy.learn("prove", "3a-six")).startsWith("2\n").contains("no mistake 3a-six");
     }
 
