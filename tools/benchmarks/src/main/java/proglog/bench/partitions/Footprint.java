@@ -21,18 +21,20 @@ record Footprint(ThreeBrokers brokers) {
 
     // Longer than a partition waits before it counts as idle.
     private static final Duration SHORTEST_SETTLING = Duration.ofSeconds(6);
-    private static final Duration LONGEST_SETTLING = Duration.ofSeconds(30);
+    private static final Duration LONGEST_SETTLING = Duration.ofMinutes(3);
+    // Nodes that still delete replicas take as much in each slice, so their time does not fall.
+    private static final double BUSY_PERCENT = 25;
     private static final double FALLING = 0.8;
     private static final double NOISE_PERCENT = 0.5;
 
-    /// Waits until the CPU time has stopped falling, and returns whether it has.
+    /// Waits until the CPU time is low and has stopped falling, and returns whether it is.
     boolean settle() throws IOException, InterruptedException {
         Deadline deadline = Deadline.after(LONGEST_SETTLING);
         Thread.sleep(SHORTEST_SETTLING.minus(SLICE));
         double before = cpuPercent(SLICE);
         while (!deadline.hasPassed()) {
             double now = cpuPercent(SLICE);
-            if (now >= FALLING * before - NOISE_PERCENT) {
+            if (now < BUSY_PERCENT && now >= FALLING * before - NOISE_PERCENT) {
                 return true;
             }
             before = now;

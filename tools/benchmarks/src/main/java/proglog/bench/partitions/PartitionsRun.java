@@ -270,7 +270,7 @@ final class PartitionsRun {
 
     private void settle(Metric next) throws IOException, InterruptedException {
         if (!footprint.settle()) {
-            notes.add("the CPU time was still falling before \"%s\"".formatted(next.words()));
+            notes.add("the nodes were not idle yet before \"%s\"".formatted(next.words()));
         }
     }
 
