@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `./learn run 3`: the `Main` of a chapter's package, in the project's folder.
 ///
@@ -46,6 +47,7 @@ record RunCommand(Project project, PrintStream out) {
     private int run(List<Stage> stages, String folder, List<String> arguments) {
         String main = folder.substring(ProjectFiles.JAVA.length()).replace('/', '.') + "Main";
         List<String> java = new ArrayList<>(List.of(project.route().flag()));
+        java.addAll(layerFlags(stages.getFirst().chapter()));
         ClassPath classes = project.compiled(project.library(out), stages, out);
         java.addAll(List.of("-cp", classes.toString(), main));
         java.addAll(arguments);
@@ -60,6 +62,23 @@ record RunCommand(Project project, PrintStream out) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    // For `proglog.course.layers`: what the reader has finished up to this chapter, and the
+    // certificates that `./proglog` would use.
+    private List<String> layerFlags(Chapter chapter) {
+        Route route = project.route();
+        String finished =
+                project.stages().stream()
+                        .filter(stage -> stage.chapter().number() <= chapter.number())
+                        .filter(stage -> !route.isOpen(stage))
+                        .flatMap(stage ->
+                                Stream.concat(stage.earlierInItsFiles().stream(), Stream.of(stage)))
+                        .map(Stage::shortName)
+                        .distinct()
+                        .collect(Collectors.joining(","));
+        Path certs = project.root().resolve(System.getenv().getOrDefault("PROGLOG_CERTS", "certs"));
+        return List.of("-Dproglog.course.finished=" + finished, "-Dproglog.course.certs=" + certs);
     }
 
     // As in an argument file of `java`.
