@@ -24,9 +24,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -44,6 +47,7 @@ import proglog.console.Browser;
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "small disks are made by Linux")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AlertsTest {
 
     private static final List<String> NODES = List.of("a", "b", "c");
@@ -135,7 +139,9 @@ final class AlertsTest {
         awaitQuiet();
     }
 
+    // First, because the records of the other tests would rightly predict that a small disk fills.
     @Test
+    @Order(1)
     void aDiskThatFillsAndThenIsFull() throws Exception {
         Path filler = disk.resolve("filler");
         try (OutputStream out = Files.newOutputStream(filler)) {
@@ -155,6 +161,8 @@ final class AlertsTest {
             }
         } finally {
             Files.delete(filler);
+            assertThat(ServeProcess.run("mount", "-o", "remount,size=64g", disk.toString()))
+                    .isZero();
         }
         awaitQuiet();
     }
