@@ -81,8 +81,17 @@ class Member:
                 say(error)
                 if error.fatal():
                     sys.exit(1)
+                if error.str().startswith("Failed to fetch committed offset"):
+                    self.assign_again()
             elif message.topic() == self.inputs:
                 self.batch.append(message)
+
+    # After that error librdkafka never asks again, and finishes no rebalance (its issue 5586).
+    def assign_again(self) -> None:
+        partitions = [TopicPartition(one.topic, one.partition) for one in self.consumer.assignment()]
+        self.batch = []
+        self.consumer.incremental_unassign(partitions)
+        self.consumer.incremental_assign(partitions)
 
     # Once there is one, no earlier transaction of this member can still be decided to commit.
     def ready_producer(self) -> Producer | None:
