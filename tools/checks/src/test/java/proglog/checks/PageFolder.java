@@ -18,7 +18,8 @@ final class PageFolder {
     private static final String FLAGS = "tools/launcher/jvm.flags";
     // A launcher works in its own folder, and compares the ages of files there.
     private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml", "jvm.flags");
-    private static final Set<String> LEFT_OUT = Set.of(".git", "data", "my-proglog", "target");
+    private static final Set<String> LEFT_OUT =
+            Set.of(".git", "certs", "data", "my-proglog", "target");
 
     private PageFolder() {}
 

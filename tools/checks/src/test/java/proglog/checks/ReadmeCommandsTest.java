@@ -35,6 +35,7 @@ final class ReadmeCommandsTest {
     private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
 
     private static final String PROJECT = "learner/my-proglog";
+    private static final String FULL_ROAD = "This chapter is on the full road";
     private static final Predicate<Step> EXAMPLE_CLUSTER =
             step -> step.command().matches("examples/[a-z-]+/three\\s*");
 
@@ -167,7 +168,11 @@ final class ReadmeCommandsTest {
             boolean isSolved = false;
             for (Step said : Step.of(page).stream().filter(isRun).toList()) {
                 if (!isSolved && said.command().contains("./learn run ")) {
-                    PageFolder.copy(shared.resolve(PROJECT), folder.resolve(PROJECT));
+                    // With the stored progress, a server has the layers of the full road.
+                    boolean isFull =
+                            page.lines().stream().anyMatch(line -> line.startsWith(FULL_ROAD));
+                    String copied = isFull ? "learner" : PROJECT;
+                    PageFolder.copy(shared.resolve(copied), folder.resolve(copied));
                     isSolved = true;
                 }
                 Step step = said.onPorts(ports);

@@ -64,6 +64,28 @@ final class EarlierProjectTest {
         assertThat(classes.resolve("mylog/node/Main.class")).exists();
     }
 
+    @ParameterizedTest(name = "chapter {0}")
+    @CsvSource({"5, security", "6, observability"})
+    void runsTheGrownServerUnlessTheReaderHasChangedTheMain(String number, String name)
+            throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(ARCHIVES.resolve("project-909aef46.zip"))) {
+            Folders.copy(zip.getPath("/"), reader);
+        }
+        Course course = new Course(ROOT, reader);
+        Project project = Project.of(new Workbook(course, InstantSource.system()));
+        RunCommand run = new RunCommand(project, System.out);
+        String folder = ProjectFiles.JAVA + "mylog/" + name + "/";
+
+        assertThat(run.program(course.chapter(number), folder))
+                .containsExactly("proglog.course.layers.GrownServer", number);
+
+        Path main = project.folder().resolve(folder + "Main.java");
+        Files.writeString(main, Files.readString(main).replace("serving", "my server:"));
+
+        assertThat(run.program(course.chapter(number), folder))
+                .containsExactly("mylog." + name + ".Main");
+    }
+
     private String learn(String command) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, UTF_8);

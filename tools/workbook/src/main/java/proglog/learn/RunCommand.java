@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,11 @@ import java.util.stream.Stream;
 /// The shell script runs the program in its own place, so that `kill -9` reaches the program. For
 /// that it names a file in `PROGLOG_RUN`, and gets the folder and Java's arguments there.
 record RunCommand(Project project, PrintStream out) {
+
+    private static final String GROWN_SERVER = "proglog.course.layers.GrownServer";
+
+    // The hashes of the code of earlier starters' `Main`s, which ran chapter 5 or 6 alone.
+    private static final Set<Integer> OUTGROWN = Set.of(0x6329f8aa, 0x692b07a4, 0x9f1ec33e);
 
     int run(Chapter chapter, List<String> arguments) {
         List<Stage> stages = project.route().road().of(chapter);
@@ -45,11 +51,11 @@ record RunCommand(Project project, PrintStream out) {
     }
 
     private int run(List<Stage> stages, String folder, List<String> arguments) {
-        String main = folder.substring(ProjectFiles.JAVA.length()).replace('/', '.') + "Main";
         List<String> java = new ArrayList<>(List.of(project.route().flag()));
         java.addAll(layerFlags(stages.getFirst().chapter()));
         ClassPath classes = project.compiled(project.library(out), stages, out);
-        java.addAll(List.of("-cp", classes.toString(), main));
+        java.addAll(List.of("-cp", classes.toString()));
+        java.addAll(program(stages.getFirst().chapter(), folder));
         java.addAll(arguments);
         out.flush();
         try {
@@ -62,6 +68,15 @@ record RunCommand(Project project, PrintStream out) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The main class, and its first arguments. A project's files are never overwritten, so today's
+    /// program runs in place of an earlier starter's `Main`, unless the reader has changed that.
+    List<String> program(Chapter chapter, String folder) {
+        String code = project.files().texts().getOrDefault(folder + "Main.java", "");
+        return OUTGROWN.contains(code.replaceAll("//.*|\\s", "").hashCode())
+                ? List.of(GROWN_SERVER, String.valueOf(chapter.number()))
+                : List.of(folder.substring(ProjectFiles.JAVA.length()).replace('/', '.') + "Main");
     }
 
     // For `proglog.course.layers`: what the reader has finished up to this chapter, and the
@@ -77,7 +92,8 @@ record RunCommand(Project project, PrintStream out) {
                         .map(Stage::shortName)
                         .distinct()
                         .collect(Collectors.joining(","));
-        Path certs = project.root().resolve(System.getenv().getOrDefault("PROGLOG_CERTS", "certs"));
+        String named = System.getenv().getOrDefault("PROGLOG_CERTS", "");
+        Path certs = project.root().resolve(named.isEmpty() ? "certs" : named);
         return List.of("-Dproglog.course.finished=" + finished, "-Dproglog.course.certs=" + certs);
     }
 

@@ -12,14 +12,17 @@ import java.util.concurrent.locks.LockSupport;
 import proglog.course.GossipNode;
 import proglog.course.GossipProtocol;
 import proglog.course.discovery.Event.Kind;
+import proglog.course.layers.GrownServer;
 
-/// What `./learn run 7` shows: a fault in the simulated network, or one node on UDP.
+/// What `./learn run 7` shows: the reader's server as a member, a fault in the simulated network,
+/// or gossip alone on UDP.
 public final class Demo {
 
     private static final String USAGE =
             """
+            ./learn run 7 [a|b|c]                      one of your three servers, until Ctrl-C
             ./learn run 7 crash|slow|pause|partition   four simulated nodes meet that fault
-            ./learn run 7 node NAME PORT [SEED_PORT]   one node on UDP, until Ctrl-C\
+            ./learn run 7 node NAME PORT [SEED_PORT]   gossip alone on UDP, until Ctrl-C\
             """;
 
     private Demo() {}
@@ -32,6 +35,8 @@ public final class Demo {
             simulate(line, protocol, System.out);
         } else if (line.matches("node \\S+( \\d{1,5})+")) {
             serve(List.of(args), node);
+        } else if (line.isEmpty() || args[0].matches("[abc]|stalled-disk|.*[/\\\\].*")) {
+            GrownServer.run(7, args);
         } else {
             System.out.println(USAGE);
         }

@@ -132,7 +132,7 @@ public final class Layers implements Closeable {
     }
 
     private Optional<ServerInterceptor> accessList() throws IOException {
-        if (!used.contains(Part.TLS)) {
+        if (!has(Part.TLS)) {
             return Optional.empty(); // no client would have a name
         }
         return add(
@@ -198,11 +198,15 @@ public final class Layers implements Closeable {
             lines.add(
                     "your layers: " + used.stream().map(part -> part.title).collect(joining(", ")));
         }
-        if (used.contains(Part.TLS)) {
+        if (has(Part.TLS)) {
             lines.add("clients need --certs " + certs);
         }
         admin.ifPresent(pages -> lines.add("metrics at " + pages.url() + "/metrics"));
         return lines;
+    }
+
+    boolean has(Part part) {
+        return used.contains(part);
     }
 
     private <T> Optional<T> add(Part part, Class<T> type, Part.Call call) throws IOException {
