@@ -7,10 +7,12 @@ import io.grpc.TlsServerCredentials;
 import io.grpc.TlsServerCredentials.ClientAuth;
 import io.grpc.util.CertificateUtils;
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -30,6 +32,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import proglog.course.Engines;
+import proglog.course.Story;
 
 /// A folder like that of `./proglog certs`, and credentials from it that are known to be right.
 record Authority(Path folder) {
@@ -118,6 +121,30 @@ record Authority(Path folder) {
             return CertificateUtils.getX509Certificates(file)[0];
         } catch (GeneralSecurityException failure) {
             throw new IOException(name + ".pem is not a certificate", failure);
+        }
+    }
+
+    /// Makes credentials from the files in a folder.
+    interface Loader<T> {
+        T load(Path certs) throws IOException;
+    }
+
+    /// What `readers` makes of the only files that the machine of `name` would have.
+    <T> T onMachineOf(String name, Loader<T> readers) throws IOException {
+        Path machine = Files.createTempDirectory(folder, name);
+        List<String> files = List.of("ca.pem", name + ".pem", name + "-key.pem");
+        for (String file : files) {
+            Files.copy(folder.resolve(file), machine.resolve(file));
+        }
+        try {
+            return readers.load(machine);
+        } catch (FileNotFoundException | NoSuchFileException missing) {
+            throw new Story(
+                    "Your code reads a file that its machine does not have.",
+                    List.of(
+                            "The machine of %s has %s.".formatted(name, files),
+                            "Your code throws " + missing),
+                    "Each end presents its own certificate, and trusts ca.pem, not server.pem.");
         }
     }
 

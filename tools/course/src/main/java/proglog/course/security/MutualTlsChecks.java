@@ -24,7 +24,7 @@ public abstract class MutualTlsChecks {
     @Test
     void theServerRefusesAStranger(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
-        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+        try (ProbeServer server = ProbeServer.start(ours.onMachineOf("server", this::forServer))) {
             Outcome outcome = server.call(ours.stranger());
             if (outcome.reachedService()) {
                 throw new Story(
@@ -43,7 +43,7 @@ public abstract class MutualTlsChecks {
     void theServerRefusesAForgedCertificate(@TempDir Path certs, @TempDir Path forged)
             throws IOException {
         Authority ours = Authority.in(certs);
-        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+        try (ProbeServer server = ProbeServer.start(ours.onMachineOf("server", this::forServer))) {
             Outcome outcome = server.call(ours.clientOf(Authority.in(forged), "root"));
             if (outcome.reachedService()) {
                 throw new Story(
@@ -60,7 +60,7 @@ public abstract class MutualTlsChecks {
     @Test
     void theServerAdmitsEveryClientOfTheAuthority(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
-        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+        try (ProbeServer server = ProbeServer.start(ours.onMachineOf("server", this::forServer))) {
             for (String name : List.of("root", "nobody", "newcomer")) {
                 Outcome outcome = server.call(ours.clientWithSubject("CN=" + name));
                 if (!outcome.status().isOk()) {
@@ -100,7 +100,7 @@ public abstract class MutualTlsChecks {
         Authority ours = Authority.in(certs);
         String oldClient = ours.copy("root", "CN=root", "ca", Duration.ofDays(-1));
         String oldServer = ours.copy("server", "CN=server", "ca", Duration.ofDays(-1));
-        try (ProbeServer readers = ProbeServer.start(forServer(certs));
+        try (ProbeServer readers = ProbeServer.start(ours.onMachineOf("server", this::forServer));
                 ProbeServer old = ProbeServer.start(ours.server(oldServer))) {
             boolean isAdmitted = readers.call(ours.client(oldClient)).reachedService();
             if (isAdmitted || old.call(forClient(certs, "root")).reachedService()) {

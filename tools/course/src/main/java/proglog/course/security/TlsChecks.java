@@ -24,7 +24,7 @@ public abstract class TlsChecks {
     @Test
     void theServerSpeaksOnlyTls(@TempDir Path certs) throws IOException {
         Authority ours = Authority.in(certs);
-        try (ProbeServer server = ProbeServer.start(forServer(certs))) {
+        try (ProbeServer server = ProbeServer.start(ours.onMachineOf("server", this::forServer))) {
             Outcome plain = server.call(InsecureChannelCredentials.create());
             if (plain.reachedService()) {
                 throw new Story(
@@ -48,7 +48,7 @@ public abstract class TlsChecks {
         Authority ours = Authority.in(certs);
         String second = ours.copy("server", "CN=second", "ca", Duration.ofDays(1));
         try (ProbeServer server = ProbeServer.start(ours.server(second))) {
-            Outcome outcome = server.call(forClient(certs, "root"));
+            Outcome outcome = server.call(ours.onMachineOf("root", own -> forClient(own, "root")));
             if (!outcome.status().isOk()) {
                 throw new Story(
                         "Your client cannot call a server of your own CA.",
