@@ -1,5 +1,6 @@
 /// Chapter 6: [ObservedLog] measures any log from outside, so it sees how long an append takes, but
-/// not why. It uses only OpenTelemetry's API; [Main] decides where the measurements go.
+/// not why. It uses only OpenTelemetry's API; the program decides where the measurements go.
+/// [CallLogger] says why a call has failed, and [Watchdog] whether appends work now.
 @NullMarked
 package mylog.observability;
 

@@ -177,6 +177,14 @@ public abstract class CounterChecks extends ObservedLogChecks {
             }
             points.addAll(metric.getLongSumData().getPoints());
         }
+        for (LongPointData point : points) {
+            if (!String.valueOf(point.getAttributes().get(OPERATION)).matches("append|read")) {
+                throw story(
+                        "%s has a series with the attributes %s."
+                                .formatted(name, point.getAttributes()),
+                        "Each count has the attribute operation, which is append or read.");
+            }
+        }
         return points;
     }
 }

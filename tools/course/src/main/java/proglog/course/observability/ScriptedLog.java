@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import proglog.course.ListLog;
 import proglog.course.Log;
@@ -23,6 +24,12 @@ final class ScriptedLog implements Log {
 
     private final ListLog records = new ListLog();
     private final AtomicReference<Step> next = new AtomicReference<>(() -> {});
+    private final AtomicInteger ends = new AtomicInteger();
+
+    /// The number of all calls so far.
+    int uses() {
+        return calls.size() + ends.get();
+    }
 
     /// Makes the empty log a long one.
     void lengthen() {
@@ -48,6 +55,7 @@ final class ScriptedLog implements Log {
 
     @Override
     public long end() {
+        ends.incrementAndGet();
         return records.end();
     }
 
@@ -58,7 +66,7 @@ final class ScriptedLog implements Log {
         } catch (IOException _) {
             throw new InterruptedException(); // the one checked exception of await
         }
-        return offset < end();
+        return offset < records.end();
     }
 
     @Override

@@ -129,7 +129,15 @@ public abstract class SpanChecks extends ObservedLogChecks {
                         TraceState.getDefault());
         step("An append runs in a trace that is not sampled.");
         during(Span.wrap(unsampled), () -> log.append(values(1)));
-        for (String name : List.of("mylog.records", "mylog.append.duration")) {
+        requireMeasured("mylog.records", "mylog.append.duration");
+        during(
+                Span.wrap(unsampled),
+                () -> fail("append", failures().getFirst(), () -> log.append(values(1))));
+        requireMeasured("mylog.failures");
+    }
+
+    private void requireMeasured(String... names) {
+        for (String name : names) {
             if (metrics(name).isEmpty()) {
                 step(metricNames());
                 throw story(
