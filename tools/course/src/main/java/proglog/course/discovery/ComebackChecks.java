@@ -116,6 +116,32 @@ public abstract class ComebackChecks extends SimulatedChecks {
     }
 
     @Test
+    void theDeadCostLittle() {
+        Scenario run = new Scenario(protocol(), 1);
+        run.form(20);
+        run.network.tell("all but a and b crash");
+        run.network.running().stream()
+                .skip(2)
+                .map(node -> node.name)
+                .toList()
+                .forEach(run.network::kill);
+        run.run(4 * Scenario.PATIENCE);
+        run.requireCalm();
+    }
+
+    @Test
+    void aMemberThatStaysDeadHidesNoOther() {
+        withFiveMembers(run -> {
+            for (String name : List.of("a", "c", "e")) {
+                run.kill(name);
+                run.run(Scenario.PATIENCE);
+            }
+            run.start("c", "tag of c");
+            run.settle("Does each dead member get its turn to be pinged?");
+        });
+    }
+
+    @Test
     @Tag("score")
     void countsThePacketsUntilAllHaveDroppedACrashedMember(TestReporter reporter) {
         List<Integer> counts = new ArrayList<>();

@@ -10,6 +10,11 @@ public abstract class HeartbeatChecks extends SimulatedChecks {
             "No packet between the living was lost. Does a node wait long enough for the next one,"
                     + " and does each packet count as a sign of life?";
 
+    @Override
+    final boolean probes() {
+        return false;
+    }
+
     @Test
     void aNodeAloneListsItself() {
         inEachRun(run -> {

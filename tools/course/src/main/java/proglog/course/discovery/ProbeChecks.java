@@ -41,6 +41,7 @@ public abstract class ProbeChecks extends SimulatedChecks {
 
     @Test
     void aNodeSendsNoMoreInALargeCluster() {
+        long pair = packetsOfANode(2);
         long small = packetsOfANode(SMALL);
         long large = packetsOfANode(LARGE);
         if (large > 2 * small || large > Scenario.PATIENCE) {
@@ -50,12 +51,20 @@ public abstract class ProbeChecks extends SimulatedChecks {
                     "The larger cluster may cost a node twice as much, and one packet a tick, at"
                             + " most. Probe one member in each period, not all of them.");
         }
+        if (small > 4 * pair) {
+            throw new Story(
+                    "A node sends too many packets as soon as there are helpers.",
+                    List.of(traffic(2, pair), traffic(SMALL, small)),
+                    "Five members may cost a node four times as much as two, at most. Ask helpers"
+                            + " only if the ack has not come in time.");
+        }
     }
 
     @Test
     void newsOfADeathReachesALargeCluster() {
         Scenario run = new Scenario(protocol(), 1);
         run.form(LARGE);
+        run.limitTraffic(Budget.BUSY);
         run.kill("k");
         run.keepTheLiving(
                 Scenario.PATIENCE, "An ack counts for the probe of that member, and for no other.");
@@ -84,6 +93,49 @@ public abstract class ProbeChecks extends SimulatedChecks {
                 run.keepTheLiving(4, advice);
             }
             run.requireSettled(advice);
+        });
+    }
+
+    @Test
+    void oldNewsBringsNoMemberBack() {
+        inOneRun(
+                1,
+                run -> {
+                    run.form(SMALL);
+                    run.run(Scenario.PATIENCE);
+                    run.kill("c");
+                    run.run(2 * Scenario.PATIENCE);
+                    run.ignoreOldPackets("Keep the dead in the view, and let DEAD override ALIVE.");
+                });
+    }
+
+    @Test
+    void twoGroupsMeetAtASeedThatStartsLate() {
+        inOneRun(
+                1,
+                run -> {
+                    run.start("a", "tag of a", "never-started", "c");
+                    run.start("b", "tag of b", "a");
+                    run.run(Scenario.PATIENCE);
+                    run.start("c", "tag of c");
+                    run.start("d", "tag of d", "c");
+                    run.settle(
+                            "In each period, also ping one of the seeds at which you list no"
+                                    + " member.");
+                });
+    }
+
+    @Test
+    void theDeadAreNoHelpers() {
+        withFiveMembers(run -> {
+            run.kill("a");
+            run.kill("e");
+            run.run(Scenario.PATIENCE);
+            run.cut(List.of("b"), List.of("c"));
+            run.trustTheLiving(
+                    Scenario.PATIENCE,
+                    "Only d can help. Choose helpers among the living, without the target and the"
+                            + " node itself.");
         });
     }
 

@@ -1,5 +1,6 @@
 package proglog.course.discovery;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,10 +27,31 @@ final class Scenario {
 
     final SimulatedNetwork network;
     private final long seed;
+    private final List<Budget> budgets = new ArrayList<>();
 
     Scenario(GossipProtocol.Factory factory, long seed) {
         this.network = new SimulatedNetwork(factory, seed);
         this.seed = seed;
+    }
+
+    /// From now on, a node may send so many packets in a tick, on average.
+    void limitTraffic(int perTick) {
+        budgets.add(new Budget(network, perTick));
+    }
+
+    /// Runs on after the script, and requires that its faults have left no traffic behind.
+    void requireCalm() {
+        network.repairLinks();
+        network.lose(0);
+        network.tell("from now on all links work, and nothing happens");
+        run(BRIEF);
+        limitTraffic(Budget.CALM);
+        run(STEADY);
+    }
+
+    private void step() {
+        network.step();
+        budgets.forEach(Budget::count);
     }
 
     /// Starts `size` nodes, called a, b, c and so on, and runs until they know each other.
@@ -42,7 +64,7 @@ final class Scenario {
             run(1 + (int) (seed % 3)); // so that the nodes' periods do not begin together
         }
         for (int i = 0; i < PATIENCE && wrong(this::anyError).isPresent(); i++) {
-            network.step();
+            step();
         }
         require(
                 this::anyError,
@@ -101,7 +123,7 @@ final class Scenario {
     /// Lets time pass, and asks nothing.
     void run(int ticks) {
         for (int i = 0; i < ticks; i++) {
-            network.step();
+            step();
         }
     }
 
@@ -147,7 +169,7 @@ final class Scenario {
         Function<SimulatedNode, Optional<Wrong>> rule =
                 node -> node.name.equals(name) ? missing(node) : Optional.empty();
         for (int i = 0; i < PATIENCE && wrong(rule).isPresent(); i++) {
-            network.step();
+            step();
         }
         require(rule, "At tick " + network.now() + ", ", advice);
     }
@@ -187,7 +209,7 @@ final class Scenario {
 
     private void hold(int ticks, Function<SimulatedNode, Optional<Wrong>> rule, String advice) {
         for (int i = 0; i < ticks; i++) {
-            network.step();
+            step();
             require(rule, "At tick " + network.now() + ", ", advice);
         }
     }

@@ -18,8 +18,23 @@ public abstract class SimulatedChecks {
 
     final void inEachRun(Consumer<Scenario> script) {
         for (int seed = 1; seed <= SEEDS; seed++) {
-            script.accept(new Scenario(protocol(), seed));
+            inOneRun(seed, script);
         }
+    }
+
+    /// Whatever the script asks, the nodes must keep to their [Budget].
+    final void inOneRun(int seed, Consumer<Scenario> script) {
+        Scenario run = new Scenario(protocol(), seed);
+        run.limitTraffic(Budget.BUSY);
+        script.accept(run);
+        if (seed == 1 && probes()) {
+            run.requireCalm();
+        }
+    }
+
+    /// Whether probes have replaced the heartbeats in this stage.
+    boolean probes() {
+        return true;
     }
 
     /// The script begins when the nodes a to e know each other.

@@ -45,6 +45,7 @@ final class SimulatedNetwork {
     private double loss;
     private int now;
     private int sent;
+    private int repeated;
 
     SimulatedNetwork(GossipProtocol.Factory factory, long seed) {
         this.factory = factory;
@@ -72,7 +73,7 @@ final class SimulatedNetwork {
 
     void start(String name, String tag, List<String> seeds) {
         InetSocketAddress address = address(name);
-        List<InetSocketAddress> places = seeds.stream().map(this::address).toList();
+        List<InetSocketAddress> places = seeds.stream().map(seed -> copy(address(seed))).toList();
         GossipProtocol protocol = factory.create(name, address, places, tag, random.split());
         running.put(name, new SimulatedNode(name, address, tag, protocol));
     }
@@ -128,7 +129,13 @@ final class SimulatedNetwork {
         past.stream().takeWhile(old -> old.due() <= tick).forEach(this::repeat);
     }
 
+    /// How many copies of old packets the script has delivered.
+    int repeated() {
+        return repeated;
+    }
+
     private void repeat(InFlight old) {
+        repeated++;
         String from = names.getOrDefault(old.from(), "");
         String to = names.getOrDefault(old.packet().to(), "");
         String text =
@@ -143,7 +150,9 @@ final class SimulatedNetwork {
         for (SimulatedNode node : running.values()) {
             if (!node.isPaused) {
                 for (InFlight one : takeDue(node.address)) {
-                    send(node, node.protocol.receive(one.from(), one.packet().bytes().clone()));
+                    send(
+                            node,
+                            node.protocol.receive(copy(one.from()), one.packet().bytes().clone()));
                 }
                 send(node, node.protocol.tick());
                 if (isObserved.test(node.name)) {
@@ -204,7 +213,12 @@ final class SimulatedNetwork {
         return node != null && node.address.equals(address);
     }
 
-    // Hosts and ports both differ, so a format that leaves out one of them fails.
+    // A socket, too, makes a new object for the sender of each datagram.
+    private static InetSocketAddress copy(InetSocketAddress address) {
+        return new InetSocketAddress(address.getAddress(), address.getPort());
+    }
+
+    // Some nodes share a host, as on a laptop, and some a port, as in a data centre.
     private InetSocketAddress address(String name) {
         return addresses.computeIfAbsent(
                 name,
@@ -212,8 +226,9 @@ final class SimulatedNetwork {
                     int number = names.size() + 1;
                     InetAddress host =
                             InetAddress.ofLiteral(
-                                    "127.0.%s.%s".formatted(number / 250, number % 250));
-                    InetSocketAddress address = new InetSocketAddress(host, 40_000 + number);
+                                    "127.0.%s.%s".formatted(number / 500, 1 + number / 2 % 250));
+                    InetSocketAddress address =
+                            new InetSocketAddress(host, 40_000 + (number + 1) / 2);
                     names.put(address, name);
                     return address;
                 });

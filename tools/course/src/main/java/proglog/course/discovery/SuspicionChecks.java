@@ -82,6 +82,18 @@ public abstract class SuspicionChecks extends SimulatedChecks {
     }
 
     @Test
+    void twoNodesThatSuspectEachOtherKeepTalking() {
+        String advice = "A suspect is still probed, or it may never hear of the suspicion.";
+        inEachRun(run -> {
+            run.form(2);
+            run.cut(List.of("a"), List.of("b"));
+            run.keepTheLiving(Scenario.BRIEF / 2, REFUTE);
+            run.heal();
+            run.keepTheLiving(Scenario.PATIENCE, advice);
+        });
+    }
+
+    @Test
     void veryLatePacketsChangeNothing() {
         withFiveMembers(run -> {
             pauseBriefly(run, REFUTE);

@@ -57,6 +57,14 @@ final class Timeline {
         return chosen.stream().map(index -> events.get(index).line()).toList();
     }
 
+    /// The last steps of the script, and the last packets.
+    List<String> traffic() {
+        int end = events.size();
+        SortedSet<Integer> chosen = new TreeSet<>(last(4, end, e -> e.kind() == Kind.SCRIPT));
+        chosen.addAll(last(8, end, e -> e.kind() == Kind.SENT || e.kind() == Kind.LOST));
+        return chosen.stream().map(index -> events.get(index).line()).toList();
+    }
+
     // The start of the last wave of bad news about `subject`; without one, the end of the timeline.
     private int firstAccusation(String subject) {
         int first = events.size();

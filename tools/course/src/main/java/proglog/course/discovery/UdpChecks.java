@@ -1,6 +1,7 @@
 package proglog.course.discovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -123,6 +125,27 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
+    void closeEndsTheThread() throws Exception {
+        ThreadGroup group = new ThreadGroup("a"); // which the node's threads inherit
+        var started = new FutureTask<>(() -> start("a", "tag of a"));
+        Thread.ofPlatform().group(group).daemon().start(started);
+        GossipNode a = started.get(1, MINUTES);
+        start("b", "tag of b", a);
+        awaitAgreement(TO_JOIN, SEND);
+        closeAndFree("a", a.address());
+        if (!await(TO_JOIN, () -> !runsReadersCode(group))) {
+            throw story("A thread of a still runs.", "Leave the loop when the socket is closed.");
+        }
+    }
+
+    private static boolean runsReadersCode(ThreadGroup group) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> group.equals(thread.getKey().getThreadGroup()))
+                .flatMap(thread -> Stream.of(thread.getValue()))
+                .anyMatch(frame -> frame.getClassName().startsWith("mylog."));
+    }
+
+    @Test
     void dropsAClosedNode() throws IOException {
         GossipNode a = start("a", "tag of a");
         start("b", "tag of b", a);
@@ -130,6 +153,16 @@ public abstract class UdpChecks extends SocketChecks {
         awaitAgreement(TO_JOIN, SEND);
         closeAndFree("c", c.address());
         awaitAgreement(TO_DROP, "Does the thread tick every 20 ms, and renew what members() has?");
+    }
+
+    @Test
+    void showsTheNewTagOfARestartedNode() throws IOException {
+        GossipNode a = start("a", "tag of a");
+        InetSocketAddress ofB = start("b", "tag of b", a).address();
+        awaitAgreement(TO_JOIN, SEND);
+        closeAndFree("b", ofB);
+        start(node(), "b", ofB.getPort(), List.of(a.address()), "second life");
+        awaitAgreement(TO_JOIN, "Renew what members() returns whenever a name or a tag changes.");
     }
 
     @Test
