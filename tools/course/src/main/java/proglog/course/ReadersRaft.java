@@ -8,14 +8,16 @@ import proglog.raft.RaftServer;
 
 /// Finds the reader's Raft. It looks for the one from an empty class by its name, so that no node
 /// or test of the reader has to change.
-final class ReadersRaft {
+public final class ReadersRaft {
 
     private static final String NAME = "mylog.raft.MyRaft";
 
     private ReadersRaft() {}
 
+    /// The Raft of the reader's road.
+    ///
     /// @param readers any object of a class that the reader wrote
-    static RaftCore.Factory beside(Object readers) {
+    public static RaftCore.Factory beside(Object readers) {
         ClassLoader loader = readers.getClass().getClassLoader();
         return Workspace.isOnSecondRoad()
                 ? RaftDriver.of((start, host) -> construct(loader, start, host))

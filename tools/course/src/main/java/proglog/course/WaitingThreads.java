@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// Says which threads are in the reader's code, and what they wait for. It reads a thread dump,
 /// since only that has the virtual threads too. Holds no state.
-final class WaitingThreads {
+public final class WaitingThreads {
 
     private static final int MOST_PLACES = 5;
     private static final Pattern FRAME =
@@ -24,7 +24,7 @@ final class WaitingThreads {
 
     private WaitingThreads() {}
 
-    static List<String> ofTheReader() {
+    public static List<String> ofTheReader() {
         return inClasses("mylog.");
     }
 
