@@ -40,6 +40,7 @@ final class ExamTest {
     @CsvSource({
         "exam --fast, is an unexpected argument",
         "exam --take --quick, is an unexpected argument",
+        "exam --rungs --quick, is an unexpected argument",
         "exam --seed, --seed takes a number",
         "exam --seed x, --seed takes a number",
         "exam --second --no-score, --second adds to the scorecard",
@@ -55,19 +56,14 @@ final class ExamTest {
         learn(0, "new");
 
         assertThat(learn(2, "exam")).contains("your node of chapter 10");
+        assertThat(learn(2, "exam --rungs")).contains("your node of chapter 10");
     }
 
     @Test
     @Tag("seconds")
-    void theSecondAnswerAndTheMistakesFitTheModelAnswer() {
-        ExamCommand exam = new ExamCommand(project(), System.out);
-        ProjectFiles model = exam.model();
-        CourseLibrary library = CourseLibrary.build(ROOT, System.out);
+    void theMistakesFitTheModelAnswer() {
+        ProjectFiles model = new ExamCommand(project(), System.out).answers().model();
 
-        try (ProjectCompiler compiler = ProjectCompiler.open(library, reader)) {
-            List<Path> classes = compiler.compile(model.with(exam.second()), library.classPath());
-            assertThat(classes.getFirst().resolve("mylog/client/Batcher.class")).exists();
-        }
         assertThat(mistakes())
                 .isNotEmpty()
                 .allSatisfy(file -> assertThat(mistake(file).in(model)).isNotEqualTo(model));
@@ -94,9 +90,38 @@ final class ExamTest {
                         "\nmodel answer ",
                         "\nsecond answer ",
                         "\nproduction ",
-                        "Three rungs");
+                        "[x] Sync once",
+                        "[x] Share an entry",
+                        "[x] Fail over sooner");
         assertThat(project().workbook().progress().get(StageProgress.EXAM_PASSED)).isPresent();
         assertThat(project().folder().resolve("data/exam")).doesNotExist();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("cluster")
+    @Tag("minutes")
+    @Timeout(1200)
+    void theSecureNodePassesOnlyWithItsAcl() {
+        takeTheModelAnswer();
+        learn(0, "exam --take --secure");
+
+        assertThat(learn(0, "exam --secure --quick"))
+                .containsSubsequence(
+                        "every node rejects", "PASSED", "those of 'production'", "[x] Sync once");
+
+        String open =
+                """
+                in: SecureNode.java
+                <<<<
+                pod.acl()
+                ====
+                pod.acl() + "\\nnobody consume"
+                >>>>
+                """;
+        new Mistake("lets nobody read", open).in(project().files()).writeTo(project().folder());
+        assertThat(learn(1, "exam --secure --quick --no-score"))
+                .contains("serves a client without permission");
     }
 
     @Test

@@ -2,10 +2,11 @@ package proglog.exam;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
 
@@ -14,6 +15,10 @@ record Exam(Plan plan, PrintStream out) {
 
     // So small that nodes restart from snapshots, and catch up by them, while the faults last.
     private static final long SNAPSHOT_BYTES = 1024 * 1024;
+
+    private static final int LOAD_TURNS = 16;
+    private static final int WARM_UP_ROUNDS = 24;
+    private static final int QUICK_ROUNDS = 4; // in the place of each of those two
 
     private static final boolean CAN_PAUSE =
             !System.getProperty("os.name", "").startsWith("Windows");
@@ -54,8 +59,8 @@ record Exam(Plan plan, PrintStream out) {
                         .filter(fault -> CAN_PAUSE || !fault.kind().isPause())
                         .toList();
         out.printf(
-                "faults: your three nodes and %s of your clients, seed %s%n",
-                Writers.STEADY, plan.seed());
+                "faults: your three %s and %s of your clients, seed %s%n",
+                plan.reader().usesTls() ? "secure nodes" : "nodes", Writers.STEADY, plan.seed());
         if (!CAN_PAUSE) {
             out.println("  Windows has no signal that pauses a process, so pauses are left out");
         }
@@ -65,20 +70,28 @@ record Exam(Plan plan, PrintStream out) {
             if (story.isEmpty()) {
                 out.printf("  %s records, and no violation%n", sitting.history().end());
             }
-            return isCorrect(story, sitting);
+            return isCorrect(story, sitting) && (!reader.usesTls() || rejectsStrangers(sitting));
         }
     }
 
-    // The measured cluster is checked, too: some mistakes need a high load.
-    private Outcome score() throws InterruptedException {
-        out.printf(
-                "load: your three nodes and %s of the model answer's clients%s%n",
-                ScoreRun.CALLERS, plan.isQuick() ? "" : ", for about a minute");
+    private boolean rejectsStrangers(Sitting sitting) throws IOException {
+        Optional<String> served = new Strangers(sitting).firstServed();
+        out.println(
+                served.map("%nFAILED: %s (stage secure-node)."::formatted)
+                        .orElse(
+                                "  every node rejects clients without TLS, a certificate or"
+                                        + " permission"));
+        return served.isEmpty();
+    }
+
+    private Outcome score() throws IOException, InterruptedException {
+        out.printf("load: your three nodes and %s of the model answer's clients%n", Load.CALLERS);
         Function<ClientConfig, Client> clients;
-        Optional<Scorecard.Line> own;
         try {
             clients = plan.model().clients();
-            own = checkedScore(clients);
+            if (!survivesLoad(clients)) {
+                return Outcome.FAILED;
+            }
         } catch (IOException failure) {
             pass();
             out.printf(
@@ -86,62 +99,70 @@ record Exam(Plan plan, PrintStream out) {
                     failure.getMessage());
             return Outcome.INCOMPLETE;
         }
-        if (own.isEmpty()) {
-            return Outcome.FAILED;
-        }
         pass();
-        return compare(own.get(), clients);
+        return compare(clients);
     }
 
-    // Empty if the reader's cluster has failed.
-    private Optional<Scorecard.Line> checkedScore(Function<ClientConfig, Client> clients)
+    // Some mistakes need a high load.
+    private boolean survivesLoad(Function<ClientConfig, Client> clients)
             throws IOException, InterruptedException {
-        try (Sitting sitting = open(plan.reader())) {
+        try (Sitting sitting = open(plan.reader(), "load")) {
             Verdict verdict = new Verdict(sitting);
-            Optional<Scorecard.Line> line = Optional.empty();
             try {
-                line =
-                        Optional.of(
-                                new ScoreRun(sitting, plan.isQuick())
-                                        .run(plan.reader().name(), clients));
+                Load load = Load.start(sitting, clients);
+                for (int left = plan.isQuick() ? QUICK_ROUNDS : LOAD_TURNS; left > 0; left--) {
+                    var _ = load.takeTurn();
+                }
             } catch (IOException failure) {
                 verdict.add(failure);
             }
-            return isCorrect(verdict.story(), sitting) ? line : Optional.empty();
+            return isCorrect(verdict.story(), sitting);
         }
     }
 
-    private Outcome compare(Scorecard.Line own, Function<ClientConfig, Client> clients)
-            throws InterruptedException {
+    private Outcome compare(Function<ClientConfig, Client> clients)
+            throws IOException, InterruptedException {
         out.printf(
-                "%nHere is your score. Our clusters follow%s; Ctrl-C skips them.%n%n",
-                plan.isQuick() ? "" : ", in about a minute each");
-        Scorecard card = Scorecard.begin(own, out);
-        for (Entrant other : plan.others()) {
-            card.add(
-                    other.name(),
-                    folder(other),
-                    () -> {
-                        try (Sitting sitting = open(other)) {
-                            return new ScoreRun(sitting, plan.isQuick()).run(other.name(), clients);
-                        }
-                    });
-        }
-        card.end();
+                "%nspeed: your cluster and ours take turns%s; Ctrl-C skips the rest%n%n",
+                plan.isQuick() ? "" : ", for about a minute each");
+        Scorecard card = new Scorecard(race(clients), plan.reader().usesTls());
+        card.lines().forEach(out::println);
         if (plan.isQuick()) {
-            out.println(
-                    "--quick measures JVMs that have not warmed up, so these figures are low, and"
-                            + " yours, the first, most of all");
+            out.println("--quick measures JVMs that have not warmed up, so all figures are low.");
         }
-        return card.isComplete() ? Outcome.PASSED : Outcome.INCOMPLETE;
+        if (card.isComplete()) {
+            return Outcome.PASSED;
+        }
+        out.println("The nodes' files and output are in " + plan.folder());
+        return Outcome.INCOMPLETE;
     }
 
-    private Sitting open(Entrant entrant) throws IOException {
-        return Sitting.open(entrant.withFlagsOf(plan.flags()), folder(entrant));
+    // The reader's cluster starts anew, since the one that has borne the load would be warmer.
+    private List<Race.Result> race(Function<ClientConfig, Client> clients)
+            throws IOException, InterruptedException {
+        List<Sitting> sittings = new ArrayList<>();
+        try {
+            Race race = new Race();
+            for (Entrant entrant :
+                    Stream.concat(Stream.of(plan.reader()), plan.others().stream()).toList()) {
+                race.enter(
+                        entrant.name(),
+                        () -> {
+                            sittings.add(
+                                    open(entrant, "score-" + entrant.name().replace(' ', '-')));
+                            return Load.start(sittings.getLast(), clients);
+                        });
+            }
+            return plan.isQuick() ? race.run(QUICK_ROUNDS, 1) : race.run(WARM_UP_ROUNDS, 2);
+        } finally {
+            for (Sitting sitting : sittings) {
+                sitting.close();
+            }
+        }
     }
 
-    private Path folder(Entrant entrant) {
-        return plan.folder().resolve("score-" + entrant.name().replace(' ', '-'));
+    private Sitting open(Entrant entrant, String directory) throws IOException {
+        return Sitting.open(entrant.withFlagsOf(plan.flags()), plan.folder().resolve(directory));
     }
 
     private boolean isCorrect(Optional<Story> story, Sitting sitting) {

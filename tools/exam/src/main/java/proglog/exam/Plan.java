@@ -29,6 +29,7 @@ record Plan(
         boolean isScored) {
 
     private static final String MAIN = "mylog.node.Main";
+    private static final String SECURE_MAIN = "proglog.course.exam.SecureMember";
     private static final String OWN_RAFT = "-Dproglog.course.road=second";
 
     /// Reads the file that the workbook's `ExamCommand` has written.
@@ -37,17 +38,18 @@ record Plan(
         try (Reader text = Files.newBufferedReader(file)) {
             plan.load(text);
         }
-        Entrant model = answer(Scorecard.MODEL, get(plan, "model"), OWN_RAFT);
+        boolean isSecure = Boolean.parseBoolean(get(plan, "secure"));
+        Entrant model = answer(Scorecard.MODEL, get(plan, "model"), OWN_RAFT, isSecure);
         Stream<Entrant> second =
                 Stream.ofNullable(plan.getProperty("second"))
-                        .map(classPath -> answer("second answer", classPath, OWN_RAFT));
+                        .map(classPath -> answer("second answer", classPath, OWN_RAFT, isSecure));
         Entrant production =
                 ProductionNode.entrant(
                         paths(System.getProperty("java.class.path")), Path.of(get(plan, "acl")));
         return new Plan(
                 Path.of(get(plan, "folder")),
                 Path.of(get(plan, "flags")),
-                answer("yours", get(plan, "reader"), get(plan, "road")),
+                answer("yours", get(plan, "reader"), get(plan, "road"), isSecure),
                 model,
                 Stream.concat(Stream.concat(Stream.of(model), second), Stream.of(production))
                         .toList(),
@@ -60,8 +62,11 @@ record Plan(
         return Objects.requireNonNull(plan.getProperty(key), key);
     }
 
-    private static Entrant answer(String name, String classPath, String road) {
-        return new Entrant(name, new NodeProgram(MAIN, paths(classPath), List.of(road)), false);
+    private static Entrant answer(String name, String classPath, String road, boolean isSecure) {
+        return new Entrant(
+                name,
+                new NodeProgram(isSecure ? SECURE_MAIN : MAIN, paths(classPath), List.of(road)),
+                isSecure);
     }
 
     private static List<Path> paths(String classPath) {
@@ -70,6 +75,9 @@ record Plan(
 
     /// The command that repeats the schedule of faults.
     String repetition() {
-        return "./learn exam --seed " + seed + (isQuick ? " --quick" : "");
+        return "./learn exam --seed "
+                + seed
+                + (isQuick ? " --quick" : "")
+                + (reader.usesTls() ? " --secure" : "");
     }
 }

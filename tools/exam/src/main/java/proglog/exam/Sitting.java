@@ -51,7 +51,7 @@ final class Sitting implements AutoCloseable {
         this.folder = Files.createDirectories(folder);
         this.nodes = onFreePorts();
         this.credentials =
-                entrant.usesTls() ? clientTls(folder) : InsecureChannelCredentials.create();
+                entrant.usesTls() ? clientTls(folder, "root") : InsecureChannelCredentials.create();
         this.cluster = ProcessCluster.open(entrant.program(), nodes, folder, this::connect);
         this.history = CheckedHistory.open(folder.resolve("history.txt"));
         this.disk = new DiskLimit(folder, DiskLimit.BYTES);
@@ -80,9 +80,10 @@ final class Sitting implements AutoCloseable {
         return raftPort + 1;
     }
 
-    private static ChannelCredentials clientTls(Path folder) throws IOException {
+    /// The credentials of the client `name` for the cluster whose files are in `folder`.
+    static ChannelCredentials clientTls(Path folder, String name) throws IOException {
         Path certs = Engines.certificates(ProcessCluster.certificates(folder));
-        try (MutualTls tls = MutualTls.openClient(TlsFiles.in(certs, "root"))) {
+        try (MutualTls tls = MutualTls.openClient(TlsFiles.in(certs, name))) {
             return tls.client();
         }
     }

@@ -37,7 +37,7 @@ record Story(List<Event> events, List<Finding> findings, List<Event> failures) {
                             "no append is stored twice",
                             """
                             A client that gets no response sends its append again. The retry must have the same producer
-                            and sequence, and every node must remember them, also after a restart (stages 9b and 9c).\
+                            and sequence, and every node must remember them, also after a restart (stage retries).\
                             """),
                     Map.entry(
                             "no linearizable read is stale",

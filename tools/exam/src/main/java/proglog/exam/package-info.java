@@ -7,9 +7,11 @@
 ///
 /// ```text
 ///   FaultRun   the reader's nodes and clients, under a seeded schedule of faults ──▶ checked
-///   ScoreRun   the reader's nodes, with the model answer's client                ──▶ checked
-///   ScoreRun   each other entrant, with that client                              ──▶ Scorecard
+///   Load       the reader's nodes, with the model answer's client                ──▶ checked
+///   Race       a new cluster of each entrant, in turns under that load           ──▶ Scorecard
 /// ```
+///
+/// The rungs are counted in `proglog.course.exam`, which needs no build of the production node.
 ///
 /// The checker is torture's, and the load is that of the benchmarks. [Story] tells what the checker
 /// finds, and also a node that ends or a cluster that stalls. `./learn` compiles the entrants, and
@@ -22,8 +24,8 @@
 /// - A link is cut inside the given engine's transport. Clients always reach every running node.
 /// - A seed repeats the schedule of faults, and not the timing. Races of milliseconds, such as a
 ///   vote that a restart forgets, are left to Raft's simulator.
-/// - The entrants are measured one after the other, for seconds, on the machine that also runs the
-///   clients. A scorecard compares them; it is no benchmark.
+/// - The entrants share one machine with each other and with the clients, and a cluster that waits
+///   for its turn still sends heartbeats. A scorecard compares them; it is no benchmark.
 @NullMarked
 package proglog.exam;
 

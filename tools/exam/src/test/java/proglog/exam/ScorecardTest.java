@@ -1,117 +1,65 @@
 package proglog.exam;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import proglog.exam.Scorecard.Line;
 
 final class ScorecardTest {
 
-    private static final Line MODEL = new Line("model answer", 600, 1_200, 3, 2);
-    private static final Line PRODUCTION = new Line("production", 15_000, 9.5, 0.8, 1);
-    private static final Path FILES = Path.of("score-files");
-
-    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    private final Scorecard card =
-            Scorecard.begin(
-                    new Line("yours", 1_500.4, 80.04, 2.26, 1.234),
-                    new PrintStream(printed, true, UTF_8));
+    private static final Race.Result OWN = result("yours", 900, 1_000, 2_200);
+    private static final Race.Result MODEL = result("model answer", 1_000, 1_000, 2_000);
+    private static final Race.Result PRODUCTION = result("production", 9_000, 5_000, 11_000);
 
     @Test
-    void printsTheReadersScoreBeforeItMeasuresAnother() {
-        assertThat(text()).contains("yours               1,500");
-    }
-
-    @Test
-    void comparesTheReaderWithTheModelAnswerAndWithProduction() throws InterruptedException {
-        add(MODEL);
-        add(new Line("second answer", 5_000, 20, 1, 0.5));
-        add(PRODUCTION);
-        card.end();
+    void showsTheSpreadAndComparesRoundByRound() {
+        Scorecard card = new Scorecard(List.of(OWN, MODEL, PRODUCTION), true);
 
         assertThat(card.isComplete()).isTrue();
-        assertThat(text())
-                .startsWith(
-                        """
-                                       64 clients   64 clients     1 client    kill -9
-                                        appends/s  p99 latency  p50 latency   failover
-                        yours               1,500      80.0 ms       2.3 ms     1.23 s
-                        model answer          600    1200.0 ms       3.0 ms     2.00 s
-                        second answer       5,000      20.0 ms       1.0 ms     0.50 s
-                        production         15,000       9.5 ms       0.8 ms     1.00 s
-
-                        Your appends/s are 2.5 times the model answer's.
-                        You reach 10% of production's appends/s.
-                        """)
-                .containsSubsequence("[x] Sync once", "[ ] Share an entry", "[ ] Fail over");
+        assertThat(text(card))
+                .contains(
+                        "yours 1,000 (900 to 2,200) 80 (80 to 80) 2.3 (2.3 to 2.3)",
+                        "1.00 (0.90 to 1.10) times those of 'model answer', which is no clear",
+                        "0.20 (0.10 to 0.20) times those of 'production'.");
     }
 
     @Test
-    void comparesWithTheModelAnswerWhenProductionDoesNotStart() throws InterruptedException {
-        add(MODEL);
-        card.add(
-                PRODUCTION.name(),
-                FILES,
-                () -> {
-                    throw new IOException("a does not listen");
-                });
-        card.end();
+    void comparesWithProductionOnlyIfAllHaveTls() {
+        assertThat(text(new Scorecard(List.of(OWN, PRODUCTION), false)))
+                .contains("production 9,000", "Only production has mutual TLS")
+                .doesNotContain("times");
+    }
+
+    @Test
+    void comparesWithTheOthersWhenOneHasDroppedOut() {
+        Scorecard card = new Scorecard(List.of(OWN, failed("model answer"), PRODUCTION), true);
 
         assertThat(card.isComplete()).isFalse();
-        assertThat(text())
-                .contains(
-                        "nothing about yours: a does not listen", "score-files", "2.5 times", "[x]")
-                .doesNotContain("of production's");
+        assertThat(text(card))
+                .contains("model answer - - -", "dropped out: no start", "those of 'production'");
     }
 
     @Test
-    void goesOnWhenTheModelAnswerFails() throws InterruptedException {
-        card.add(
-                MODEL.name(),
-                FILES,
-                () -> {
-                    throw new IllegalStateException();
-                });
-        add(PRODUCTION);
-        card.end();
-
-        assertThat(text())
-                .contains("IllegalStateException", "10% of production's", "[?] Sync once");
+    void comparesNothingWhenTheReadersClusterHasDroppedOut() {
+        assertThat(text(new Scorecard(List.of(failed("yours"), MODEL), false)))
+                .contains("'yours' has dropped out")
+                .doesNotContain("times");
     }
 
-    @Test
-    void theLastRungNeedsBothTheRateAndTheFailover() {
-        assertThat(reached(MODEL)).isEmpty();
-        assertThat(reached(new Line("", 600, 1, 1, 0.5))).isEmpty();
-        assertThat(reached(new Line("", 9_000, 1, 1, 2)))
-                .containsExactly(Rung.SYNC_ONCE, Rung.SHARE_AN_ENTRY);
-        assertThat(reached(PRODUCTION)).containsExactly(Rung.values());
+    private static Race.Result result(String name, double... rates) {
+        return new Race.Result(
+                name,
+                Arrays.stream(rates).mapToObj(rate -> new Race.Turn(rate, 80.04, 2.26)).toList(),
+                Optional.empty());
     }
 
-    @Test
-    void theLessonExplainsEachRung() throws IOException {
-        String lesson = Files.readString(Path.of("../../ch10-deploy/exam/README.md"));
-
-        assertThat(Rung.values())
-                .allSatisfy(rung -> assertThat(lesson).contains("### " + rung.aim()));
+    private static Race.Result failed(String name) {
+        return new Race.Result(name, List.of(), Optional.of("no start"));
     }
 
-    private static Stream<Rung> reached(Line own) {
-        return Stream.of(Rung.values()).filter(rung -> rung.isReached(own, MODEL));
-    }
-
-    private void add(Line line) throws InterruptedException {
-        card.add(line.name(), FILES, () -> line);
-    }
-
-    private String text() {
-        return printed.toString(UTF_8).replace("\r\n", "\n");
+    private static String text(Scorecard card) {
+        return String.join("\n", card.lines()).replaceAll(" +", " ");
     }
 }

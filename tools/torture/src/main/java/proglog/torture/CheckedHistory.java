@@ -2,7 +2,6 @@ package proglog.torture;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -140,11 +139,6 @@ public final class CheckedHistory implements AutoCloseable {
     /// Whether an append that began after `time` has been acknowledged.
     public boolean hasAcknowledgedSince(long time) {
         return newestStart.get() > time;
-    }
-
-    /// The longest period between two acknowledgements that overlaps the time from `start` on.
-    public Duration longestSilenceSince(long start) {
-        return Unavailability.of(history.appends()).longest(start, now());
     }
 
     /// Checks the history against the complete `logs` of some nodes, by name. An append that has

@@ -21,44 +21,58 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /// `./learn exam`: builds the module `tools/exam`, compiles the programs that it compares, and runs
-/// it in a process of its own.
+/// it in a process of its own. Another process, on the reader's classes, counts the rungs.
 record ExamCommand(Project project, PrintStream out) {
 
     private static final String USAGE =
             """
             Usage: ./learn exam [options]
 
-            Runs your three nodes under load and faults, checks what they have acknowledged, and scores
-            them beside the model answer and the production node. Read ch10-deploy/exam/README.md.
+            Runs your three nodes under load and faults, checks what they have acknowledged, measures
+            them beside the model answer and the production node, and counts the three rungs.
+            Read ch10-deploy/exam/README.md.
 
               --quick       strike with each fault once, and measure briefly
               --no-score    end after the faults
               --seed N      repeat the schedule of faults of an earlier exam
               --second      measure the second answer, too
+              --secure      examine your SecureNode, with mutual TLS and the ACL
+              --rungs       run no exam, and only count the rungs
               --take        run no exam, and copy the second answer into your project
             """;
 
     private static final Set<String> SWITCHES = Set.of("--quick", "--no-score", "--second");
+    private static final String NODE = ProjectFiles.JAVA + "mylog/node/Node.java";
+    private static final String SECURE_NODE = ProjectFiles.JAVA + "mylog/node/SecureNode.java";
     private static final String MODULE = "tools/exam";
+    private static final int INCOMPLETE = 3; // the exit code of a scorecard that lacks a line
     private static final int SEEDS = 100_000;
     private static final int EXIT_SECONDS = 30;
 
-    int run(List<String> arguments) {
-        if (arguments.contains("--help")) {
+    int run(List<String> words) {
+        if (words.contains("--help")) {
             out.print(USAGE);
             return 0;
         }
+        boolean isSecure = words.contains("--secure");
+        List<String> arguments = words.stream().filter(word -> !word.equals("--secure")).toList();
         if (arguments.equals(List.of("--take"))) {
-            return take();
+            return take(isSecure);
+        }
+        if (arguments.equals(List.of("--rungs"))) {
+            requireNode(isSecure);
+            int exitCode = countRungs(readers(), project.route().flag(), isSecure);
+            nameChangedChapters();
+            return exitCode;
         }
         Properties plan = options(arguments);
-        requireNode();
+        requireNode(isSecure);
         Path lock = Folders.made(project.scratch()).resolve("exam.lock");
         try (FileChannel file = FileChannel.open(lock, CREATE, WRITE)) {
             if (file.tryLock() == null) {
                 throw new StuckException("another exam of this project is running");
             }
-            return sit(plan, arguments.contains("--second"));
+            return sit(plan, arguments.contains("--second"), isSecure);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,36 +106,46 @@ record ExamCommand(Project project, PrintStream out) {
     }
 
     // A red stage is no obstacle: the exam may tell what its check does not.
-    private void requireNode() {
-        ProjectFiles unwritten =
-                project.required()
-                        .files()
-                        .below(ProjectFiles.JAVA + "mylog/node/Node.java")
-                        .having("UnsupportedOperationException(\"stage ");
-        if (!unwritten.texts().isEmpty()) {
+    private void requireNode(boolean isSecure) {
+        if (!isWritten(NODE, "")) {
             throw new StuckException(
                     "the exam runs your node of chapter 10; ./learn names your next step");
         }
+        if (isSecure && !isWritten(SECURE_NODE, "secure-node")) {
+            throw new StuckException(
+                    "--secure needs your node of stage secure-node; ./learn road full leads there");
+        }
     }
 
-    private int sit(Properties plan, boolean hasSecond) throws IOException {
+    private boolean isWritten(String file, String stage) {
+        String text = project.required().files().texts().get(file);
+        return text != null && !text.contains("UnsupportedOperationException(\"stage " + stage);
+    }
+
+    private ClassPath readers() {
+        return project.compiled(project.library(out), chapter());
+    }
+
+    private int sit(Properties plan, boolean hasSecond, boolean isSecure) throws IOException {
+        ClassPath readers = readers();
         ClassPath exam = built();
         Path folder = project.folder().resolve("data/exam");
         plan.setProperty("folder", folder.toString());
         plan.setProperty("flags", flags().toString());
         plan.setProperty("acl", project.root().resolve("broker/topics/acl").toString());
         plan.setProperty("road", project.route().flag());
-        plan.setProperty("reader", project.compiled(project.library(out), chapter()).toString());
-        plan.setProperty("model", compiled(model()));
+        plan.setProperty("reader", readers.toString());
+        plan.setProperty("secure", String.valueOf(isSecure));
+        plan.setProperty("model", compiled(answers().model()).toString());
         if (hasSecond) {
-            plan.setProperty("second", compiled(model().with(second())));
+            plan.setProperty("second", compiled(answers().second()).toString());
         }
         Path file = project.scratch().resolve("exam.properties");
         try (Writer text = Files.newBufferedWriter(file)) {
             plan.store(text, null);
         }
         Folders.emptied(folder);
-        Process process = start(exam, file);
+        Process process = start(exam, List.of("@" + flags(), "proglog.exam.Main", file.toString()));
         boolean hasPassed = relay(process, plan.getProperty("seed", ""));
         int exitCode = process.onExit().join().exitValue(); // its output has ended
         if (!hasPassed) {
@@ -130,8 +154,38 @@ record ExamCommand(Project project, PrintStream out) {
         if (exitCode == 0) { // otherwise the files tell why one of our clusters has failed
             Files.delete(Folders.emptied(folder));
         }
+        boolean hasEnded = exitCode == 0 || exitCode == INCOMPLETE; // and not by Ctrl-C
+        if (hasEnded && Boolean.parseBoolean(plan.getProperty("scored"))) {
+            out.println();
+            var _ = countRungs(readers, project.route().flag(), isSecure);
+        }
         nameChangedChapters();
         return 0;
+    }
+
+    /// Prints the rungs of the node in `program`, and returns 0 if it has any counts.
+    ///
+    /// @param road the JVM flag that names its Raft
+    int countRungs(ClassPath program, String road, boolean isSecure) {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "@" + flags(),
+                                "-XX:TieredStopAtLevel=1",
+                                road,
+                                "proglog.course.exam.Main"));
+        if (isSecure) {
+            words.add(Folders.emptied(project.scratch().resolve("exam-certs")).toString());
+        }
+        try {
+            Process process = start(program, words);
+            try (BufferedReader lines = process.inputReader()) {
+                lines.lines().forEach(out::println);
+            }
+            return process.onExit().join().exitValue(); // it bounds its own time
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     // Records the verdict before it is shown, so that nothing that follows can take it away.
@@ -189,32 +243,23 @@ record ExamCommand(Project project, PrintStream out) {
         return project.workbook().course().chapter("10");
     }
 
-    /// The main code of all model answers.
-    ProjectFiles model() {
-        Answers answers = project.answers();
-        return answers.before(chapter()).with(answers.of(chapter())).below("src/main/");
+    ExamAnswers answers() {
+        return new ExamAnswers(project.answers(), chapter());
     }
 
-    /// The files of the second answer, which replace those of the model answer or are added to it.
-    ProjectFiles second() {
-        return ProjectFiles.read(chapter().folder().resolve("exam/answer"), ProjectFiles.JAVA);
-    }
-
-    private String compiled(ProjectFiles files) {
+    ClassPath compiled(ProjectFiles files) {
         CourseLibrary library = CourseLibrary.copied(project.root(), out);
         try (ProjectCompiler compiler = ProjectCompiler.open(library, project.scratch())) {
             ClassPath below = library.classPath();
-            return below.behind(compiler.compile(files, below)).toString();
+            return below.behind(compiler.compile(files, below));
         }
     }
 
-    private Process start(ClassPath exam, Path plan) throws IOException {
+    private Process start(ClassPath exam, List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(arguments);
+        command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ProcessBuilder builder =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + flags(),
-                                "proglog.exam.Main",
-                                plan.toString())
+                new ProcessBuilder(command)
                         .directory(project.folder().toFile())
                         .redirectError(Redirect.INHERIT);
         builder.environment().put("CLASSPATH", exam.toString());
@@ -236,20 +281,26 @@ record ExamCommand(Project project, PrintStream out) {
         }
     }
 
-    private int take() {
+    private int take(boolean isSecure) {
+        if (isSecure) {
+            requireNode(true);
+        }
         new ProjectUpdate(project.required(), out).prepareForAnAnswer();
         ProjectFiles own = project.files();
-        // The second answer's Node calls members of these two that their starters lack.
-        ProjectFiles parts =
-                model().named(name -> name.matches(".*/node/(Replica|Admission).java"));
-        ProjectFiles taken = own.with(parts).with(second());
+        ProjectFiles second = answers().second();
+        // The second answer's Node calls members of this class that its starter lacks.
+        ProjectFiles admission = second.named(name -> name.endsWith("/node/Admission.java"));
+        ProjectFiles ideas =
+                second.unlike(answers().model())
+                        .named(name -> isSecure || !name.equals(SECURE_NODE));
+        ProjectFiles taken = own.with(admission).with(ideas);
         project.replace(own.unlike(taken), taken.unlike(own))
                 .ifPresent(kept ->
                         out.printf("your previous files are saved in %s%n", project.shown(kept)));
         out.println("your project has the second answer now:");
         taken.unlike(own).texts().keySet().forEach(name -> out.println("  " + name));
         nameChangedChapters();
-        out.println("next: ./learn exam");
+        out.println("next: ./learn exam" + (isSecure ? " --secure" : ""));
         return 0;
     }
 }

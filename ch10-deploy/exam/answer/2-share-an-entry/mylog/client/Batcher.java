@@ -1,5 +1,7 @@
 package mylog.client;
 
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.Scope;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ final class Batcher {
 
     private static final int BATCH_BYTES = 256 * 1024;
 
-    private record Waiting(Append append, CompletableFuture<Long> offset) {}
+    private record Waiting(Append append, Context trace, CompletableFuture<Long> offset) {}
 
     private final ReplicatedLog log;
     private final Queue<Waiting> waiting = new ArrayDeque<>(); // guarded by this
@@ -51,7 +53,7 @@ final class Batcher {
     }
 
     private long inBatch(Append append) throws IOException {
-        Waiting mine = new Waiting(append, new CompletableFuture<>());
+        Waiting mine = new Waiting(append, Context.current(), new CompletableFuture<>());
         synchronized (this) {
             waiting.add(mine);
             if (!isProposing) {
@@ -68,7 +70,8 @@ final class Batcher {
 
     private void proposeAll() {
         for (List<Waiting> batch = take(); !batch.isEmpty(); batch = take()) {
-            try {
+            // For the full road: an entry belongs to the trace of its first append.
+            try (Scope _ = batch.getFirst().trace().makeCurrent()) {
                 long next =
                         log.propose(
                                 ProducerMachine.command(
