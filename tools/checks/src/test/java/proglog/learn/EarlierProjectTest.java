@@ -31,7 +31,7 @@ final class EarlierProjectTest {
     @ParameterizedTest(name = "commit {0}")
     @CsvSource({
         "cd478c48, full, next: stage file",
-        "909aef46, full, next: stage snapshots",
+        "909aef46, full, next: stage server-log",
         "92571253, main, next: stage elections",
         "58008a36, main, next: stage elections"
     })
