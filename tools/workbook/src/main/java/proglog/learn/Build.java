@@ -32,6 +32,10 @@ record Build(Path root, PrintStream out) {
     }
 
     private void buildIfStale(Chapter chapter) {
+        if (!chapter.isModule()) {
+            throw new StuckException(
+                    chapter.name() + " has no tasks, only stages for the project of ./learn new");
+        }
         Path tools = root.resolve(OURS);
         Path folder = chapter.folder();
         if (isFresh(folder) && isFresh(tools)) {

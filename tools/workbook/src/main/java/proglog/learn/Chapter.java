@@ -22,20 +22,26 @@ final class Chapter implements Comparable<Chapter> {
     private static final String TASK = "@Task(";
 
     private final int number;
+    private final Path root;
     private final Path folder;
     private final Path desk;
     private List<Stage> stages = List.of();
 
-    /// @param folder the chapter's, in the project
+    /// @param folder the chapter's, in the project `root`
     /// @param desk the folder that `mine` is in
-    Chapter(int number, Path folder, Path desk) {
+    Chapter(int number, Path root, Path folder, Path desk) {
         this.number = number;
+        this.root = root;
         this.folder = folder;
         this.desk = desk;
     }
 
     int number() {
         return number;
+    }
+
+    Path root() {
+        return root;
     }
 
     Path folder() {
@@ -54,12 +60,21 @@ final class Chapter implements Comparable<Chapter> {
         return stages;
     }
 
-    /// Its module, `ch03-storage`.
+    /// Its directory, `ch03-storage` or `broker/lesson`.
     String name() {
-        return folder.getFileName().toString();
+        return name(root, folder);
     }
 
-    /// The modules that have its tasks: its own, and for the last chapter those of the broker.
+    /// Whether it is a module, with a reference and tasks, and not only a lesson.
+    boolean isModule() {
+        return Files.exists(folder.resolve("pom.xml"));
+    }
+
+    boolean followsTheExam() {
+        return number >= Course.LAST_PART;
+    }
+
+    /// The modules that have its tasks: its own, and for chapter 10 those of the broker.
     List<Path> modules() {
         if (!name().equals(RUNS_THE_BROKER)) {
             return List.of(folder);
@@ -81,7 +96,7 @@ final class Chapter implements Comparable<Chapter> {
         return read(folder.resolve(Section.README))
                 .lines()
                 .limit(1)
-                .filter(line -> line.startsWith("# Chapter "))
+                .filter(line -> line.matches("# (Chapter \\d+|The last part):.*"))
                 .map(line -> line.substring(line.indexOf(':') + 1).strip())
                 .findFirst()
                 .orElse(name());

@@ -18,10 +18,24 @@ import java.util.stream.Stream;
 ///   unless a test says otherwise
 record Course(Path root, Path home) {
 
+    /// Commands take this number for the part after the exam, as for a chapter.
+    static final int LAST_PART = 11;
+
+    private static final String LAST_LESSON = "broker/lesson";
     private static final Pattern FOLDER = Pattern.compile("ch(\\d\\d)-.+");
 
-    /// The chapters in order.
+    /// The chapters in order, and then the last part.
     List<Chapter> chapters() {
+        Chapter last =
+                new Chapter(LAST_PART, root, root.resolve(LAST_LESSON), home.resolve(LAST_LESSON));
+        return Stream.concat(
+                        modules().stream(),
+                        Stream.of(last).filter(one -> Files.exists(one.folder())))
+                .toList();
+    }
+
+    /// The chapters that have a reference, in order.
+    List<Chapter> modules() {
         try (Stream<Path> folders = Files.list(root)) {
             return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
                     .flatMap(folder -> chapter(folder).stream())
@@ -42,7 +56,8 @@ record Course(Path root, Path home) {
         Matcher form = FOLDER.matcher(name);
         return form.matches()
                 ? Optional.of(
-                        new Chapter(Integer.parseInt(form.group(1)), folder, home.resolve(name)))
+                        new Chapter(
+                                Integer.parseInt(form.group(1)), root, folder, home.resolve(name)))
                 : Optional.empty();
     }
 

@@ -81,6 +81,11 @@ record CourseMap(List<Stage> stages, Map<String, Place> places) {
         return stages.stream().filter(stage -> place(stage).way().equals(way)).toList();
     }
 
+    /// The stages of the main road that come before the exam.
+    List<Stage> upToTheExam() {
+        return on(MAIN).stream().filter(stage -> !stage.chapter().followsTheExam()).toList();
+    }
+
     List<String> sideTrips() {
         return places.values().stream()
                 .map(Place::way)

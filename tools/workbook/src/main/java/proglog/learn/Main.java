@@ -22,6 +22,7 @@ public final class Main {
 
             Begin with ./learn new, and then read ch01-http-log/README.md. After chapter 1
             comes chapter 3: the topic of chapter 2, protocol buffers, is part of chapter 4.
+            The last part, a broker on your Raft, follows the exam and has the number 11.
 
             Usage: ./learn <command>
 

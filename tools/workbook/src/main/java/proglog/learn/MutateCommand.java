@@ -21,13 +21,13 @@ record MutateCommand(Course course, PrintStream out) {
 
     // The checks of these classes compute, so few processes with many mutants each are fastest.
     // Other checks mostly wait for what a mutant fails to do.
-    private static final String SIMULATED = "mylog[.](storage|raft)[.].*";
+    private static final String SIMULATED = "mylog[.](storage|raft|broker)[.].*";
 
     /// @param words a chapter, and perhaps the only classes and methods to mutate and the only
     ///   stages to run
     int run(List<String> words) {
         List<Chapter> chapters =
-                words.isEmpty() ? course.chapters() : List.of(course.chapter(words.getFirst()));
+                words.isEmpty() ? course.modules() : List.of(course.chapter(words.getFirst()));
         CourseLibrary library = CourseLibrary.build(course.root(), out);
         boolean isKilled = true;
         for (Chapter chapter : chapters) {
@@ -147,6 +147,7 @@ record MutateCommand(Course course, PrintStream out) {
                 "-XX:MetaspaceSize=128m",
                 "-Djunit.jupiter.extensions.autodetection.enabled=true",
                 "-Dproglog.course.seeds=30",
+                "-Dproglog.course.storms=1",
                 "-Dproglog.sim.unshrunk=true",
                 "-Dproglog.course.project=" + project);
     }

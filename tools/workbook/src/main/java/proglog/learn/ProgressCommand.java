@@ -8,7 +8,7 @@ import java.util.Optional;
 record ProgressCommand(Workbook workbook, PrintStream out) {
 
     int run() {
-        for (Chapter chapter : workbook.course().chapters()) {
+        for (Chapter chapter : workbook.course().modules()) {
             List<Exercise> exercises = chapter.exercises();
             StringBuilder bar = new StringBuilder();
             long green = 0;

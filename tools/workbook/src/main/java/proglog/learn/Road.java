@@ -179,6 +179,15 @@ record Road(Route route, Progress progress) {
         return stages().stream().filter(later::contains).filter(route::isOpen).toList();
     }
 
+    /// Whether the exam stands between the reader's place and the next open stage, if there is one.
+    boolean isAtTheExam() {
+        return ahead().isEmpty()
+                || (ahead().getFirst().chapter().followsTheExam()
+                        && stored(PLACE)
+                                .filter(place -> place.chapter().followsTheExam())
+                                .isEmpty());
+    }
+
     /// The open stages of the road behind the reader's place.
     List<Stage> skipped() {
         List<Stage> ahead = ahead();

@@ -67,7 +67,7 @@ record Stage(
             return List.of();
         }
         List<Stage> stages = new ArrayList<>();
-        CourseMap.places(chapter.folder().resolve(".."), String.valueOf(chapter.number()))
+        CourseMap.places(chapter.root(), String.valueOf(chapter.number()))
                 .forEach((id, place) -> {
                     MatchResult heading = headings.remove(place.name());
                     if (heading != null) {

@@ -129,8 +129,10 @@ record StageProgress(Project project, PrintStream out) {
             announce(route, road.overlooked().getFirst());
             out.printf(
                     "  to skip it, go on with ./learn %s%n",
-                    ahead.isEmpty() ? "exam" : "start " + ahead.getFirst().shortName());
-        } else if (!ahead.isEmpty()) {
+                    ahead.isEmpty() || isExamNext(route, road)
+                            ? "exam"
+                            : "start " + ahead.getFirst().shortName());
+        } else if (!ahead.isEmpty() && !isExamNext(route, road)) {
             announce(route, ahead.getFirst());
         } else {
             atTheEnd(route, road);
@@ -177,13 +179,24 @@ record StageProgress(Project project, PrintStream out) {
         }
     }
 
+    private boolean isExamNext(Route route, Road road) {
+        return road.isAtTheExam()
+                && !route.isOpen(route.map().upToTheExam().getLast())
+                && project.workbook().progress().get(EXAM_PASSED).isEmpty();
+    }
+
     private void atTheEnd(Route route, Road road) {
-        boolean hasCluster = !route.isOpen(route.map().on(CourseMap.MAIN).getLast());
         if (road.stages().stream().anyMatch(stage -> route.state(stage) == Route.State.CHANGED)) {
             out.println("next: ./learn check, because some code has changed since it was green");
-        } else if (hasCluster && project.workbook().progress().get(EXAM_PASSED).isEmpty()) {
+        } else if (isExamNext(route, road)) {
             out.printf("next: ./learn exam tries your cluster under load and faults%n");
             out.printf("  read   %s%n", EXAM_LESSON);
+            road.ahead().stream()
+                    .findFirst()
+                    .ifPresent(stage ->
+                            out.printf(
+                                    "  to skip it, go on with ./learn start %s%n",
+                                    stage.shortName()));
         } else if (!road.skipped().isEmpty()) {
             announce(route, road.skipped().getFirst());
         } else if (road.name().equals(CourseMap.MAIN)

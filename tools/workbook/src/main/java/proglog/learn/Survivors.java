@@ -76,7 +76,7 @@ record Survivors(int mutants, List<Survivor> all) {
                 mutants,
                 all.size() - others.size(),
                 others.size(),
-                chapter.folder().resolve("..").normalize().relativize(list));
+                chapter.root().relativize(list));
         return others.isEmpty();
     }
 

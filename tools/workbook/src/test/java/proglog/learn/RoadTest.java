@@ -250,6 +250,35 @@ final class RoadTest {
     }
 
     @Test
+    void leadsThroughTheExamToTheLastPart() throws IOException {
+        addTheLastPart();
+
+        assertThat(toy.learn("solution", "3a", "8w", "8h", "--take"))
+                .contains("11[.]", "next: ./learn exam", "go on with ./learn start topics");
+
+        project().workbook().progress().put(StageProgress.EXAM_PASSED, "yes");
+        assertThat(toy.learn()).contains("next: stage topics", "read   broker/lesson/README.md");
+        assertThat(toy.learn("road", "full")).contains("11 a broker", "next: stage image");
+    }
+
+    @Test
+    void letsTheReaderSkipTheExam() throws IOException {
+        addTheLastPart();
+        toy.learn("solution", "3a", "8w", "8h", "--take");
+
+        assertThat(toy.learn("start", "topics")).contains("next: stage topics");
+        assertThat(check("11a", Route.State.GREEN)).contains("next: ./learn exam");
+    }
+
+    private void addTheLastPart() throws IOException {
+        toy.write("tools/course/map.txt", MAP + "main road\n11a topics  30  needs 8r\n");
+        toy.write(
+                "broker/lesson/README.md", "# The last part: a broker\n### Stage topics: split\n");
+        toy.write("broker/lesson/answer/mylog/broker/Main.java", "");
+        toy.write(PROJECT + "src/test/java/Stage11aTest.java", "");
+    }
+
+    @Test
     void showsTheWayBackFromADetourAfterTheEnd() {
         toy.learn("solution", "3a", "8w", "8h", "--take");
 
