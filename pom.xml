@@ -1177,6 +1177,8 @@
                   <include>answer/**/*.java</include>
                   <include>exam/answer/**/*.java</include>
                   <include>stages/**/*.java</include>
+                  <include>broker/lesson/answer/**/*.java</include>
+                  <include>broker/lesson/stages/**/*.java</include>
                   <include>starter/src/**/*.java</include>
                 </includes>
                 <excludes>

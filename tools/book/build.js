@@ -10,7 +10,7 @@ import { glossary } from './lib/glossary.js'
 import { home } from './lib/home.js'
 import { Needed } from './lib/links.js'
 import { convert, relink } from './lib/markdown.js'
-import { answerFiles, pages, placeOf, read, root, wide } from './lib/pages.js'
+import { answerFiles, chapterOf, pages, placeOf, read, root, wide } from './lib/pages.js'
 
 const book = dirname(fileURLToPath(import.meta.url))
 const folder = join(book, 'target', 'pages')
@@ -57,7 +57,7 @@ const sourcePage = (file) => `${SOURCE}\n\n# ${basename(file)}\n\n\`${dirname(fi
 // A model answer is short enough to be read on one page.
 function answerPage(answer) {
   const files = answerFiles(answer).map((file) => `## ${basename(file)}\n\n${codeBlock(file)}`)
-  return `${SOURCE}\n\n# Model answer of chapter ${Number(answer.slice(2, 4))}\n\n\`${answer}\`\n\n${files.join('\n')}`
+  return `${SOURCE}\n\n# Model answer of ${chapterOf(answer)}\n\n\`${answer}\`\n\n${files.join('\n')}`
 }
 
 function collect() {

@@ -1,5 +1,5 @@
 // The words of all chapters, in one list.
-import { chapters, lessons, placeOf, read } from './pages.js'
+import { chapterOf, chapters, lessons, placeOf, read } from './pages.js'
 
 const SECTION = /^## New words\n([\s\S]*?)(?=^## |\n*(?![\s\S]))/m
 
@@ -24,8 +24,7 @@ export function glossary(relink) {
   const all = lessons.flatMap(entries).sort((a, b) => letters(a.word).localeCompare(letters(b.word)))
   const lines = all.map(({ word, meaning, chapter }) => {
     const said = relink(meaning, chapter)
-    const number = Number(chapter.slice(2, 4))
-    return `**${word.charAt(0).toUpperCase()}${word.slice(1)}**: ${said} [chapter ${number}](/${placeOf(chapter).replace(/index$/, '')}#new-words){.where}\n`
+    return `**${word.charAt(0).toUpperCase()}${word.slice(1)}**: ${said} [${chapterOf(chapter)}](/${placeOf(chapter).replace(/index$/, '')}#new-words){.where}\n`
   })
   return `# Glossary\n\nThe words that the chapters introduce, ${all.length} of them, each with its chapter.\n\n${lines.join('\n')}`
 }

@@ -1,6 +1,6 @@
 // The first page: the root README, with a way in on top.
 import { slugify } from './slug.js'
-import { chapters, placeOf, read } from './pages.js'
+import { chapters, nameOf, numberOf, placeOf } from './pages.js'
 
 const plain = (text) =>
   text
@@ -20,6 +20,7 @@ const ABOUT = {
   8: 'Raft: one order of records that a majority has stored, and that no single failure undoes.',
   9: 'A client that finds the leader, and retries without storing a record twice.',
   10: 'One node from all your parts. Start three, and kill the leader.',
+  11: 'Partitions, consumer groups and transactions on your Raft, and a bank that keeps its total.',
 }
 
 // Where the root README says how to run it
@@ -29,10 +30,9 @@ export function home(text) {
   const [, title, intro, rest] = /^# (.+)\n\n([\s\S]+?)\n\n([\s\S]*)$/.exec(text)
   const [tagline, more] = /^([\s\S]*?\.)(?:\s+([\s\S]*))?$/.exec(intro).slice(1)
   const cards = chapters.map((file) => {
-    const [, number, name] = /^# Chapter (\d+): (.+)$/m.exec(read(file))
     return {
-      title: `${number} · ${plain(name)}`,
-      details: ABOUT[number],
+      title: plain(nameOf(file)),
+      details: ABOUT[numberOf(file)],
       link: `/${placeOf(file).replace(/index$/, '')}`,
     }
   })

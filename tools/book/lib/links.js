@@ -4,7 +4,7 @@ import { join, posix } from 'node:path'
 import { pages, placeOf, root } from './pages.js'
 
 const IMAGE = /\.(png|svg|jpg|webp)$/
-const ANSWER = /^(ch\d\d-[^/]+\/answer)(\/|$)/
+const ANSWER = /^((?:ch\d\d-[^/]+|broker\/lesson)\/answer)(\/|$)/
 const known = new Set(pages)
 
 /** What the pages made so far need beside themselves. */

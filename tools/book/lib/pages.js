@@ -25,7 +25,15 @@ export function titleOf(file) {
   return heading[1]
 }
 
-const chapters = readmes('.', /^ch\d\d-/)
+const LAST_PART = 'broker/lesson/'
+const chapters = [...readmes('.', /^ch\d\d-/), `${LAST_PART}README.md`]
+
+/** The number by which ./learn knows the chapter of a file. */
+export const numberOf = (file) => (file.startsWith(LAST_PART) ? 11 : Number(file.slice(2, 4)))
+
+/** What a sentence calls the chapter of a file. */
+export const chapterOf = (file) => (file.startsWith(LAST_PART) ? 'the last part' : `chapter ${numberOf(file)}`)
+
 const tasks = chapters.map((file) => file.replace('README.md', 'tasks/TASKS.md'))
 const decisions = files('docs/decisions', /^\d{4}-.*\.md$/)
 const RUN = [
@@ -118,9 +126,9 @@ export function nameOf(page) {
   if (made[page]) return made[page]
   if (page === 'README.md') return 'Welcome'
   if (page === 'docs/decisions/README.md') return 'All decisions'
-  if (tasks.includes(page)) return `Tasks of chapter ${Number(page.slice(2, 4))}`
+  if (tasks.includes(page)) return `Tasks of ${chapterOf(page)}`
   return titleOf(page)
-    .replace(/^Chapter (\d+): /, '$1 · ')
+    .replace(/^(Chapter \d+|The last part): /, `${numberOf(page)} · `)
     .replace(/^Example: /, '')
     .replaceAll('`', '')
 }

@@ -55,6 +55,7 @@
                 <source>../../../ch08-consensus/answer</source>
                 <source>../../../ch09-loadbalance/answer</source>
                 <source>../../../ch10-deploy/answer</source>
+                <source>../../../broker/lesson/answer</source>
               </sources>
             </configuration>
           </execution>

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.learn.Proof;
 import proglog.learn.StageProof;
 
@@ -40,6 +41,7 @@ final class TasksTest {
 
     @ParameterizedTest(name = "chapter {0}")
     @MethodSource("chapters")
+    @ValueSource(ints = 11) // the last part has no tasks
     void soCanTheStages(int chapter) {
         List<String> problems = StageProof.briefly(ROOT, chapter);
 

@@ -35,6 +35,26 @@ final class WalkTest {
 
     private static final Pattern STEP =
             Pattern.compile("\\./learn (?:(start) (\\d+)|(check) (\\d+(?:\\.\\d+|[a-z]))|cluster)");
+    // What the last part says of its runs.
+    private static final Map<String, String> PREDICTIONS =
+            Map.of(
+                    "one-log",
+                    "stores 200 records",
+                    "stale",
+                    "`c` to append: NotHere",
+                    "forgetful",
+                    "13 bills",
+                    "twins",
+                    "8 bills",
+                    "zombie",
+                    "2 bills",
+                    "half",
+                    "sum is -30",
+                    "markers",
+                    "{ann=-30, eve=30}",
+                    "twice",
+                    "{ann=-60, eve=60}");
+
     private static final Pattern STAGE = Pattern.compile("next: stage ([\\w-]+),");
     private static final Pattern ALL_GREEN = Pattern.compile("(\\d+) of \\1 tasks are green");
     private static final Path GATE = Path.of("ch10-deploy/mine/proglog/agent/AdminGate.java");
@@ -70,6 +90,10 @@ final class WalkTest {
         assertThat(learn("doctor")).contains("./learn new");
 
         assertThat(walkFrom(learn("new"))).contains("main road: ", "next: ./learn exam");
+        assertThat(walkFrom(learn("start", "partitions"))).contains(" 11[#######]");
+        for (var run : PREDICTIONS.entrySet()) {
+            assertThat(learn("run", "11", run.getKey())).contains(run.getValue());
+        }
         Path project = folder.resolve("reader/my-proglog");
         say("mvnw", "-B", "-q", "-f", project.toString(), "test");
         assertThat(walkFrom(learn("road", "full"))).contains("full road: ", "next: ./learn exam");

@@ -62,6 +62,7 @@ final class EarlierProjectTest {
         Chapter last = project.stages().getLast().chapter();
         Path classes = project.compiled(project.library(System.out), last).entries().getFirst();
         assertThat(classes.resolve("mylog/node/Main.class")).exists();
+        assertThat(classes.resolve("mylog/broker/Main.class")).exists();
     }
 
     @ParameterizedTest(name = "chapter {0}")

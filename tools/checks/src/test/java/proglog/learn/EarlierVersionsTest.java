@@ -44,7 +44,7 @@ final class EarlierVersionsTest {
     void compilesAndLinks(String release) throws IOException {
         Workbook workbook = installed(release);
         List<String> blank = new ArrayList<>();
-        for (Chapter chapter : workbook.course().chapters()) {
+        for (Chapter chapter : workbook.course().modules()) {
             Overlay overlay = compiled(workbook, chapter);
 
             assertThat(overlay.notes()).as("tasks that do not run, and unknown starters").isEmpty();
@@ -61,7 +61,7 @@ final class EarlierVersionsTest {
     void passesItsTasks(String release) throws IOException {
         Workbook workbook = installed(release);
         Map<String, List<String>> failed = new TreeMap<>();
-        for (Chapter chapter : workbook.course().chapters()) {
+        for (Chapter chapter : workbook.course().modules()) {
             Set<TaskId> blank = compiled(workbook, chapter).blank();
             List<Exercise> written =
                     chapter.exercises().stream()

@@ -37,15 +37,20 @@ final class MapPicture {
         List<Stage> more = map.on(CourseMap.FULL);
         legend(
                 "main",
-                "main road: %s stages, about %s; it ends with your own cluster outliving its leader"
+                "main road: %s stages, about %s; it leads to your own Raft cluster, and a broker on it"
                         .formatted(main.size(), map.time(main)));
         legend(
                 "full",
                 "full road: %s stages and about %s more".formatted(more.size(), map.time(more)));
         legend("trip", "side trips; each chapter's numbered tasks are one, too");
         y += 20;
-        map.stages().stream().map(Stage::chapter).distinct().forEach(this::chapter);
+        List<Chapter> chapters = map.stages().stream().map(Stage::chapter).distinct().toList();
+        chapters.stream().filter(chapter -> !chapter.followsTheExam()).forEach(this::chapter);
+        svg.line("main", TRUNK, y, TRUNK, y + ROW + GAP);
         station("main", y, "★", "the exam: your cluster under load and faults");
+        y += ROW + GAP;
+        chapters.stream().filter(Chapter::followsTheExam).forEach(this::chapter);
+        station("main", y, "★", "your bank keeps its total while you kill its nodes");
         return svg.document(
                 "The map of the course: the main road, the full road and the side trips",
                 STYLES,

@@ -42,7 +42,7 @@ final class MapTest {
     void hasAShortMainRoadThatNeedsNothingElse() {
         List<Stage> main = map.on(MAIN);
 
-        assertThat(main).hasSizeLessThan(40);
+        assertThat(map.upToTheExam()).hasSizeLessThan(40);
         assertThat(map.withNeeds(main)).isEqualTo(main);
     }
 

@@ -29,7 +29,7 @@ public final class ReleasedStarters {
         Fingerprints released = Fingerprints.read(ROOT.resolve(Fingerprints.RELEASED));
         try (FileSystem zip =
                 FileSystems.newFileSystem(archive(arguments[0]), Map.of("create", "true"))) {
-            for (Chapter chapter : new Course(ROOT, ROOT).chapters()) {
+            for (Chapter chapter : new Course(ROOT, ROOT).modules()) {
                 for (Source file : chapter.references()) {
                     Path entry = zip.getPath(chapter.called(file.name()));
                     Files.createDirectories(entry.getParent());
@@ -65,7 +65,7 @@ public final class ReleasedStarters {
         if (release.equals(FIRST)) {
             UpdateCommand update =
                     new UpdateCommand(workbook, new PrintStream(OutputStream.nullOutputStream()));
-            workbook.course().chapters().forEach(update::run);
+            workbook.course().modules().forEach(update::run);
         }
     }
 

@@ -20,6 +20,19 @@ final class SystemPicture {
                     new Layer(8, "Raft", "agrees on one order of records", true),
                     new Layer(1, "log", "numbers the records", false),
                     new Layer(3, "files", "keep records after a power cut", false));
+    private static final Layer BROKERS_CLIENT =
+            new Layer(Course.LAST_PART, "client", "produces, consumes and commits", false);
+    private static final List<Layer> BROKER =
+            List.of(
+                    new Layer(
+                            Course.LAST_PART,
+                            "coordinator",
+                            "keeps groups and transactions",
+                            false),
+                    new Layer(Course.LAST_PART, "catalogue", "knows where each log is", false),
+                    new Layer(Course.LAST_PART, "partitions", "share the records by key", false),
+                    new Layer(8, "Raft", "runs once for each log", true),
+                    LAYERS.getLast());
     private static final int CHAPTER_OF_NODES = 10;
 
     private static final String STYLES =
@@ -58,7 +71,8 @@ final class SystemPicture {
                         .filter(layer ->
                                 main.contains(layer.chapter()) || !main.contains(chapter.number()))
                         .toList();
-        return new SystemPicture(chapter.number(), shown).draw();
+        return new SystemPicture(chapter.number(), chapter.followsTheExam() ? BROKER : shown)
+                .draw();
     }
 
     private String draw() {
@@ -66,14 +80,18 @@ final class SystemPicture {
         for (int node = 0; node < 3; node++) {
             node(node, height);
         }
-        layer(CLIENT, state(CLIENT.chapter()), (Svg.WIDTH - STEP) / 2, MARGIN, STEP);
+        Layer client = chapter == Course.LAST_PART ? BROKERS_CLIENT : CLIENT;
+        layer(client, state(client.chapter()), (Svg.WIDTH - STEP) / 2, MARGIN, STEP);
         int y = TOP + height + 24;
         svg.text(
                 "middle",
                 Svg.WIDTH / 2,
                 y,
-                "A node is one running server. Each of the three keeps the whole log, so any one of"
-                        + " them may fail.");
+                chapter == Course.LAST_PART
+                        ? "Each log has its own leader. With more nodes, each keeps only some of"
+                                + " the partitions."
+                        : "A node is one running server. Each of the three keeps the whole log, so"
+                                + " any one of them may fail.");
         legend("new", 150, y + 32, "new in this chapter");
         legend("built", 370, y + 32, "already built");
         legend("later", 550, y + 32, "still to come");
@@ -123,7 +141,11 @@ final class SystemPicture {
 
     private void heading(String name, int builtIn, String state, int x, int y, int width) {
         svg.text("bold " + state, x + PADDING, y + 15, name);
-        svg.text("small end " + state, x + width - PADDING, y + 15, "chapter " + builtIn);
+        svg.text(
+                "small end " + state,
+                x + width - PADDING,
+                y + 15,
+                builtIn == Course.LAST_PART ? "last part" : "chapter " + builtIn);
     }
 
     private void legend(String state, int x, int y, String words) {
