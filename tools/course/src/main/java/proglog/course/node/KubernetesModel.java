@@ -32,6 +32,7 @@ final class KubernetesModel {
     private final boolean isStatefulSet;
     private final JsonNode spec;
     private final Scheduler scheduler;
+    private final Map<Integer, String> claimsByOrdinal = new HashMap<>();
     private int now;
     private int created;
     private int acknowledged;
@@ -161,12 +162,20 @@ final class KubernetesModel {
             if (count(pod -> pod.ordinal == ordinal && (isStatefulSet || pod.stopping < 0)) == 0
                     && (!isOrdered
                             || count(pod -> pod.ordinal < ordinal && isAvailable(pod)) == i)) {
-                scheduler.choose(isSchedulable).ifPresent(machine -> create(ordinal, machine));
+                scheduler
+                        .choose(isSchedulable.and(machine -> hasItsVolume(ordinal, machine)))
+                        .ifPresent(machine -> create(ordinal, machine));
             }
         }
         if (count(pod -> pod.version < version) > 0) {
             rollOut();
         }
+    }
+
+    // A pod that has no volume yet gets one on any machine.
+    private boolean hasItsVolume(int ordinal, int machine) {
+        ModelPod.Disk disk = claims.get(claimsByOrdinal.getOrDefault(ordinal, ""));
+        return disk == null || disk.machine == machine;
     }
 
     private void rollOut() {
@@ -197,6 +206,7 @@ final class KubernetesModel {
                         version,
                         claims);
         String claim = pod.container.claim;
+        claimsByOrdinal.put(ordinal, claim);
         String disk = claim.isEmpty() ? "an empty directory for its log" : "the claim " + claim;
         tell("%s starts on machine %s, with %s".formatted(pod.name, machine, disk));
         for (ModelPod other : pods) {

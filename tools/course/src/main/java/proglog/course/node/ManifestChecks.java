@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
+import proglog.course.SourceOrder;
 import proglog.course.Story;
 import tools.jackson.databind.JsonNode;
 
@@ -56,6 +58,7 @@ public final class ManifestChecks {
     }
 
     /// Stage volumes.
+    @TestMethodOrder(SourceOrder.class)
     public abstract static class Volume {
 
         KubernetesModel start() throws IOException {
@@ -141,8 +144,11 @@ public final class ManifestChecks {
                             .formatted(last.name));
             model.pods.retainAll(List.of(last));
             model.isSchedulable = _ -> false;
+            model.require(
+                    model.play(120, () -> last.readyFor == 0),
+                    "Two minutes later, a node without a majority is still ready.",
+                    "Ask /ready, and keep periodSeconds times failureThreshold below that time.");
             model.play(PATIENCE, () -> false);
-            model.require(last.readyFor == 0, "A node without a majority is ready.", "Ask /ready.");
             model.tell("the container of %s crashes, and starts again".formatted(last.name));
             last.restart();
             model.play(PATIENCE, () -> false);
@@ -216,13 +222,11 @@ public final class ManifestChecks {
                 model.isSchedulable = machine -> machine != drained;
                 for (int second = 0; model.count(pod -> pod.machine == drained) > 0; second++) {
                     if (second == PATIENCE) {
-                        String pending = model.whyPending();
                         model.require(
                                 false,
                                 "The drain never ends.",
-                                pending.isEmpty()
-                                        ? "Does the budget allow one eviction?"
-                                        : pending);
+                                "An evicted pod waits for the machine that has its volume. Does the"
+                                        + " budget allow the eviction of all pods of one machine?");
                     }
                     model.pods.stream()
                             .filter(pod -> pod.machine == drained && pod.stopping < 0)

@@ -16,7 +16,12 @@ final class ModelPod {
 
     /// A volume. The volumes of one log share one set of voters; an empty volume has no voters.
     static final class Disk {
+        final int machine; // kind's volumes are directories, which cannot move
         Set<String> voters = new HashSet<>();
+
+        Disk(int machine) {
+            this.machine = machine;
+        }
     }
 
     final String name;
@@ -55,8 +60,8 @@ final class ModelPod {
         this.container = new Container(manifests, name);
         this.disk =
                 container.claim.isEmpty()
-                        ? new Disk()
-                        : claims.computeIfAbsent(container.claim, _ -> new Disk());
+                        ? new Disk(machine)
+                        : claims.computeIfAbsent(container.claim, _ -> new Disk(machine));
     }
 
     boolean runs() {

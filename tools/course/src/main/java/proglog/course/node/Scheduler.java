@@ -16,10 +16,14 @@ import tools.jackson.databind.JsonNode;
 /// Chooses the machine for the next of the reader's pods. Of the machines that the manifests allow
 /// it takes the worst, the first, so only the reader's own rules spread the pods.
 ///
+/// The machines are those of `ch10-deploy/full-road/kind.yaml`: workers without zones, and a
+/// control plane whose taint keeps the pods away.
+///
 /// @param pods those that have a machine
 record Scheduler(Manifests manifests, List<ModelPod> pods) {
 
-    static final int MACHINES = 4;
+    static final int MACHINES = 5; // the workers, from 1 on
+    static final int CONTROL_PLANE = 0;
     static final Map<String, String> ROOM =
             Map.of("cpu", "4", "memory", "16Gi", "ephemeral-storage", "100Gi");
     static final String LARGEST_DISK = "1Ti";
@@ -28,10 +32,13 @@ record Scheduler(Manifests manifests, List<ModelPod> pods) {
     private static final String PREFERRED = "/preferredDuringSchedulingIgnoredDuringExecution";
 
     static Map<String, String> labels(int machine) {
-        return Map.of(
-                "kubernetes.io/hostname", "machine-" + machine,
-                "topology.kubernetes.io/zone", "zone-" + machine,
-                "kubernetes.io/os", "linux");
+        String host =
+                switch (machine) {
+                    case CONTROL_PLANE -> "kind-control-plane";
+                    case 1 -> "kind-worker";
+                    default -> "kind-worker" + machine;
+                };
+        return Map.of("kubernetes.io/hostname", host, "kubernetes.io/os", "linux");
     }
 
     private static Stream<Integer> machines() {
@@ -178,9 +185,14 @@ record Scheduler(Manifests manifests, List<ModelPod> pods) {
         }
     }
 
-    // A machine that is drained or has failed still counts, as one with few pods.
+    // A machine that is drained, tainted or has failed still counts, as one with few pods.
     private long skew(JsonNode rule, int machine) {
-        List<Integer> eligible = machines().filter(this::isSelected).toList();
+        boolean skipsTainted = rule.path("nodeTaintsPolicy").asString("").equals("Honor");
+        List<Integer> eligible =
+                IntStream.rangeClosed(skipsTainted ? 1 : CONTROL_PLANE, MACHINES)
+                        .boxed()
+                        .filter(this::isSelected)
+                        .toList();
         long domains = eligible.stream().map(other -> domain(rule, other)).distinct().count();
         long least =
                 domains < rule.path("minDomains").asInt(1)

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Asks the API server, the controllers and the scheduler of `.ci/with-kubernetes --control-plane`
-/// for their verdicts. Each case has a namespace, and four Nodes like the model's machines.
+/// for their verdicts. Each case has a namespace, and Nodes like the model's machines.
 @Tag("slow")
 @EnabledIfEnvironmentVariable(named = "PROGLOG_CONTROL_PLANE", matches = ".+")
 final class RealVerdictsTest {
@@ -86,7 +86,9 @@ final class RealVerdictsTest {
                     """
                             .formatted(i));
             // A case that is wrongly listed as rejected stays pending, which fails the test, too.
-            for (int at = 1; at <= 4 && cases.get(i).verdict() != Verdict.REJECTED; at++) {
+            for (int at = Scheduler.CONTROL_PLANE;
+                    at <= Scheduler.MACHINES && cases.get(i).verdict() != Verdict.REJECTED;
+                    at++) {
                 yaml.append(machine(i, at)).append(disk(i + "-" + at, "ReadWriteOnce"));
             }
         }
@@ -107,12 +109,16 @@ final class RealVerdictsTest {
         apiVersion: v1
         kind: Node
         metadata: {name: machine-%s-%s, labels: %s}
+        spec: {taints: [%s]}
         status: {capacity: %s}
         """
                 .formatted(
                         ofCase,
                         number,
                         json.writeValueAsString(labels),
+                        number == Scheduler.CONTROL_PLANE
+                                ? "{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}"
+                                : "",
                         json.writeValueAsString(room));
     }
 
