@@ -24,8 +24,7 @@ public final class ReadersRaft {
                 : Raft::new;
     }
 
-    private static RaftServer construct(
-            ClassLoader loader, RaftServer.Start start, RaftServer.Host host) {
+    static RaftServer construct(ClassLoader loader, RaftServer.Start start, RaftServer.Host host) {
         try {
             return Class.forName(NAME, true, loader)
                     .asSubclass(RaftServer.class)

@@ -110,7 +110,7 @@ public abstract class FindingChecks extends ClientChecks {
     void theClientPassesOverAServerThatHasNotJoinedYet() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
         cluster.changeVoters("b", "c");
-        cluster.server("a").raft().nodes = List.of();
+        cluster.server("a").raft().list(List.of());
         cluster.step("a is new, and lists no servers yet");
 
         try (WatchedClient client = connect(cluster, "a", "b")) {

@@ -136,8 +136,8 @@ public abstract class FollowingChecks extends ClientChecks {
                         + " forget none.",
                 cluster -> {
                     cluster.step("a and b lag behind a change of the voters, and do not list c");
-                    cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
-                    cluster.server("b").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
+                    cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
+                    cluster.server("b").raft().list(ScriptedCluster.NODES.subList(0, 2));
                     cluster.beginElection();
                     cluster.afterCalls(5, () -> cluster.elect("c"));
                 },

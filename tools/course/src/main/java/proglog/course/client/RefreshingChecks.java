@@ -48,7 +48,7 @@ public abstract class RefreshingChecks extends ChannelChecks {
         WatchedChannel channel = resolve(OFTEN);
 
         cluster.server("a").become(State.CUT_OFF, "is cut off, names itself, and omits c");
-        cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
+        cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
         cluster.elect("c");
         channel.awaitResult("a, b, c leads", MAJORITY);
         int seen = channel.results.size();
@@ -58,14 +58,14 @@ public abstract class RefreshingChecks extends ChannelChecks {
                 channel.results.stream().skip(seen).allMatch("a, b, c leads"::equals),
                 "The resolver has reported c as the leader, and then something else.",
                 MAJORITY);
-        cluster.server("a").raft().nodes = ScriptedCluster.NODES;
+        cluster.server("a").raft().list(ScriptedCluster.NODES);
         cluster.kill("b");
         cluster.kill("c");
         channel.awaitResult("a, b, c", MAJORITY);
         cluster.step("a lists a and b, and then only itself");
-        cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 2);
+        cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
         channel.awaitResult("a, b", MAJORITY);
-        cluster.server("a").raft().nodes = ScriptedCluster.NODES.subList(0, 1);
+        cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 1));
         channel.awaitResult("a leads", MAJORITY);
     }
 

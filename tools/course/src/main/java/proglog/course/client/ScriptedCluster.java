@@ -151,7 +151,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         step("the voters are now " + voters);
         List<ClusterNode> nodes =
                 NODES.stream().filter(node -> voters.contains(node.name())).toList();
-        servers.values().forEach(server -> server.raft().nodes = nodes);
+        servers.values().forEach(server -> server.raft().list(nodes));
     }
 
     private void announce(Optional<ClusterNode> leader) {

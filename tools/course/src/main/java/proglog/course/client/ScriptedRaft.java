@@ -11,13 +11,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Leadership;
-import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
 import proglog.course.StubRaft;
 
@@ -32,7 +30,6 @@ final class ScriptedRaft extends StubRaft {
     private final ScriptedServer server;
     private final StateMachine<Long> machine;
     private int applied; // how many of the cluster's commands
-    volatile List<ClusterNode> nodes = ScriptedCluster.NODES; // the members that it knows of
 
     /// The state of a machine after `applied` commands.
     ///
@@ -40,23 +37,26 @@ final class ScriptedRaft extends StubRaft {
     record Snapshot(int applied, Bytes state, int readBytes) {}
 
     ScriptedRaft(ScriptedCluster cluster, ScriptedServer server, StateMachine<Long> machine) {
+        super(server.name());
         this.cluster = cluster;
         this.server = server;
         this.machine = machine;
+        list(ScriptedCluster.NODES);
+        follow(server.leadership());
+    }
+
+    /// From now on this server knows just these voters.
+    void list(List<ClusterNode> voters) {
+        learn(voters).join();
+    }
+
+    void follow(Leadership next) {
+        learn(next).join();
     }
 
     @Override
-    public CompletableFuture<Long> propose(long term, Bytes command) {
-        if (command.isEmpty() || command.byteAt(0) < 0) {
-            throw new IllegalArgumentException(
-                    "a command begins with a byte from 0 to 127: " + command);
-        }
+    protected CompletableFuture<Long> replicate(Bytes command) {
         synchronized (cluster) {
-            Leadership known = leadership();
-            if (!known.isSelf() || known.term() != term) {
-                return CompletableFuture.failedFuture(
-                        new NotLeaderException(server.name(), known.leader()));
-            }
             if (server.isCutOff()) {
                 return CompletableFuture.failedFuture(
                         new OutcomeUnknownException("no majority has responded"));
@@ -72,7 +72,7 @@ final class ScriptedRaft extends StubRaft {
             for (Bytes command : cluster.commands(applied)) {
                 applied++;
                 try {
-                    result = machine.apply(applied, command);
+                    result = apply(machine, applied, command);
                 } catch (RuntimeException failure) {
                     cluster.thrown(failure);
                     throw failure;
@@ -99,7 +99,7 @@ final class ScriptedRaft extends StubRaft {
     }
 
     @Override
-    public CompletableFuture<Void> barrier() {
+    protected CompletableFuture<Void> confirm() {
         return CompletableFuture.runAsync(
                 () -> {
                     if (server.isCutOff()) {
@@ -108,20 +108,5 @@ final class ScriptedRaft extends StubRaft {
                     catchUp();
                 },
                 CompletableFuture.delayedExecutor(BARRIER_MILLIS, MILLISECONDS));
-    }
-
-    @Override
-    public Leadership leadership() {
-        return server.leadership();
-    }
-
-    @Override
-    public List<ClusterNode> nodes() {
-        return nodes;
-    }
-
-    @Override
-    public Registration listen(Consumer<Leadership> listener) {
-        return server.listen(listener);
     }
 }

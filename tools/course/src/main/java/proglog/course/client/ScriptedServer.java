@@ -14,11 +14,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
 import proglog.course.ListLog;
 
@@ -44,7 +41,6 @@ final class ScriptedServer implements ServerInterceptor {
     private final ClusterNode node;
     private final ListLog log = new ListLog();
     private final MutableHandlerRegistry services = new MutableHandlerRegistry();
-    private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable ScriptedRaft raft; // replaced by each start
     private volatile State state = State.WELL;
     private volatile Leadership leadership = new Leadership(0, Optional.empty(), false);
@@ -68,7 +64,6 @@ final class ScriptedServer implements ServerInterceptor {
 
     /// Builds the service and the state machine anew, on the log that is there.
     void boot(Wiring wiring) {
-        listeners.clear();
         services.addService(
                 wiring.service(
                         log,
@@ -115,13 +110,7 @@ final class ScriptedServer implements ServerInterceptor {
 
     void learn(long term, Optional<ClusterNode> leader) {
         leadership = new Leadership(term, leader, leader.equals(Optional.of(node)));
-        listeners.forEach(listener -> listener.accept(leadership));
-    }
-
-    Consensus.Registration listen(Consumer<Leadership> listener) {
-        listeners.add(listener);
-        listener.accept(leadership);
-        return () -> listeners.remove(listener);
+        raft().follow(leadership);
     }
 
     void refuseAppends(Status status) {

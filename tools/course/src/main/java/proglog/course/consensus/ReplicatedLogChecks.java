@@ -25,7 +25,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.Consensus;
@@ -350,12 +349,7 @@ public abstract class ReplicatedLogChecks extends Steps {
     }
 
     private ScriptedRaft applyingAtOnce() {
-        StateMachine<Long> machine = machine(local);
-        List<Bytes> committed = new ArrayList<>();
-        return new ScriptedRaft(command -> {
-            committed.add(command);
-            return completedFuture(machine.apply(committed.size(), command));
-        });
+        return ScriptedRaft.applying(machine(local));
     }
 
     private static Optional<Exception> failureOf(Log log) {

@@ -1,18 +1,16 @@
 package proglog.course.consensus;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import proglog.Bytes;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.ConsensusStats;
 import proglog.consensus.Leadership;
-import proglog.consensus.NotLeaderException;
+import proglog.consensus.StateMachine;
 import proglog.course.StubRaft;
 
 /// Stands in for Raft on a node that leads: a check says what comes of each proposal. For many
@@ -21,21 +19,33 @@ final class ScriptedRaft extends StubRaft {
 
     private static final ClusterNode SELF = new ClusterNode("a", "127.0.0.1:1", "127.0.0.1:2");
 
-    private final Function<Bytes, CompletableFuture<Long>> outcome;
+    private final BiFunction<ScriptedRaft, Bytes, CompletableFuture<Long>> outcome;
     private final List<Bytes> proposed = new CopyOnWriteArrayList<>();
-    private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
+
     private volatile Runnable onClose = () -> {};
     private volatile Supplier<CompletableFuture<Void>> barriers =
             () -> CompletableFuture.completedFuture(null);
-    private volatile long term = 1;
 
     ScriptedRaft(Function<Bytes, CompletableFuture<Long>> outcome) {
+        this((_, command) -> outcome.apply(command));
+    }
+
+    private ScriptedRaft(BiFunction<ScriptedRaft, Bytes, CompletableFuture<Long>> outcome) {
+        super(SELF.name());
         this.outcome = outcome;
+        learn(List.of(SELF)).join();
+        enterTerm(1);
+    }
+
+    /// A Raft that commits each command at once.
+    static ScriptedRaft applying(StateMachine<Long> machine) {
+        return new ScriptedRaft((raft, command) ->
+                CompletableFuture.completedFuture(
+                        raft.apply(machine, raft.proposed.size(), command)));
     }
 
     void enterTerm(long later) {
-        term = later;
-        listeners.forEach(listener -> listener.accept(leadership()));
+        learn(new Leadership(later, Optional.of(SELF), true)).join();
     }
 
     void onBarrier(Supplier<CompletableFuture<Void>> outcome) {
@@ -52,43 +62,19 @@ final class ScriptedRaft extends StubRaft {
     }
 
     @Override
-    public CompletableFuture<Long> propose(long inTerm, Bytes command) {
-        if (inTerm != term) {
-            return CompletableFuture.failedFuture(new NotLeaderException("a", Optional.empty()));
-        }
+    protected CompletableFuture<Long> replicate(Bytes command) {
         proposed.add(command);
-        return outcome.apply(command);
+        return outcome.apply(this, command);
     }
 
     @Override
-    public Leadership leadership() {
-        return new Leadership(term, Optional.of(SELF), true);
-    }
-
-    @Override
-    public Registration listen(Consumer<Leadership> listener) {
-        listeners.add(listener);
-        listener.accept(leadership());
-        return () -> listeners.remove(listener);
-    }
-
-    @Override
-    public CompletableFuture<Void> barrier() {
+    protected CompletableFuture<Void> confirm() {
         return barriers.get();
-    }
-
-    @Override
-    public List<ClusterNode> nodes() {
-        return List.of(SELF);
-    }
-
-    @Override
-    public ConsensusStats stats() {
-        return new ConsensusStats(ConsensusStats.Role.LEADER, term, 0, 0, 0, 0, 0, Map.of());
     }
 
     @Override
     public void close() {
         onClose.run();
+        super.close();
     }
 }

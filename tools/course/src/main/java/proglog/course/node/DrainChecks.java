@@ -1,5 +1,6 @@
 package proglog.course.node;
 
+import io.grpc.Status;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +83,30 @@ abstract class DrainChecks extends NodeChecks {
         a.close(HAND_OVER);
 
         cluster.require(!a.runsRaft(), "Raft still runs after close.", HAND_OVER);
+        cluster.require(
+                cluster.count("(b)") == 1 && cluster.count("(c)") == 1,
+                "a should ask each other voter once.",
+                HAND_OVER);
+    }
+
+    @Test
+    void asksNobodyOnceItIsDeposed(@TempDir Path folder) throws Exception {
+        WatchedNode a = leaderOfThree(folder);
+        a.raft().beforeChange = () -> cluster.elect("no node");
+        a.close(HAND_OVER);
+        cluster.require(
+                cluster.count("transferLeadership") == 1,
+                "a no longer leads, and goes on asking for a successor.",
+                "Look at raft.leadership().isSelf() before each attempt.");
+    }
+
+    @Test
+    void stopsBeforeItHasJoined(@TempDir Path folder) throws Exception {
+        String advice = "A node that no leader has called yet knows no leader and no voter.";
+        WatchedNode a = next(folder);
+        a.start(false);
+        a.close(advice);
+        cluster.require(!a.runsRaft(), "Raft still runs after close.", advice);
     }
 
     @Test
@@ -103,14 +128,14 @@ abstract class DrainChecks extends NodeChecks {
         a.allow(Duration.ofHours(1));
         a.start();
         cluster.elect("a");
-        CompletableFuture<Void> commit = a.raft().holdProposals();
+        CompletableFuture<Void> commit = a.raft().holdMajority();
         try {
             List<Future<?>> appends = a.beginManyAppends();
             boolean isAccepted = eventually(() -> cluster.count("proposes") > 0);
             cluster.require(isAccepted, "An append has not reached Raft.", "Is stage node green?");
 
             Future<?> closing = a.beginClose();
-            boolean refusesCalls = eventually(() -> Layout.isFree(a.rpcSocket()));
+            boolean refusesCalls = soon(() -> Layout.isFree(a.rpcSocket()));
             cluster.require(refusesCalls, "The stopping node still accepts calls.", DRAIN);
             // A node that does not wait needs a moment to cancel the call.
             Deadline.after(Duration.ofMillis(100)).poll(Duration.ofMillis(1), closing::isDone);
@@ -136,6 +161,7 @@ abstract class DrainChecks extends NodeChecks {
         finishesACall(folder, () -> cluster.elect("b"));
     }
 
+    // The call is a read, because an append fails when its node steps down.
     private void finishesACall(Path folder, Runnable beforeTheStop) throws Exception {
         String advice = "A node that no longer leads has calls to finish, too. " + DRAIN;
         WatchedNode a = next(folder);
@@ -143,14 +169,15 @@ abstract class DrainChecks extends NodeChecks {
         a.start();
         cluster.elect("a");
         cluster.addVoter(next(folder).self());
-        CompletableFuture<Void> commit = a.raft().holdProposals();
+        CompletableFuture<Void> commit = a.raft().holdMajority();
         try {
-            Future<?> append =
-                    LogGrpc.newFutureStub(a.channel()).produce(WatchedNode.request(1, "one"));
+            cluster.step("a client reads at the end of the log");
+            Future<?> read =
+                    LogGrpc.newFutureStub(a.channel()).consume(ConsumeRequest.getDefaultInstance());
             cluster.require(
-                    eventually(() -> cluster.count("proposes") > 0),
-                    "An append has not reached Raft.",
-                    "Is stage node green?");
+                    eventually(() -> cluster.count("waits for a barrier") > 0),
+                    "A read at the end of the log has not reached Raft.",
+                    "Is stage fresh-reads green?");
             beforeTheStop.run();
 
             Future<?> closing = a.beginClose();
@@ -159,10 +186,15 @@ abstract class DrainChecks extends NodeChecks {
                     "The stopping node still accepts calls.",
                     advice);
             Deadline.after(Duration.ofMillis(100)).poll(Duration.ofMillis(1), closing::isDone);
-            cluster.step("a learns that the command is committed");
+            cluster.step("a majority confirms the barrier");
             commit.complete(null);
-
-            a.await(append, "An append that was under way", advice);
+            cluster.require(
+                    eventually(read::isDone)
+                            && read.state() == Future.State.FAILED
+                            && Status.fromThrowable(read.exceptionNow()).getCode()
+                                    == Status.Code.OUT_OF_RANGE,
+                    "A read that was under way has not got its response, OUT_OF_RANGE.",
+                    advice);
             a.await(closing, "close", advice);
         } finally {
             commit.complete(null);
@@ -182,9 +214,16 @@ abstract class DrainChecks extends NodeChecks {
                 CompletableFuture.supplyAsync(stream::hasNext, Thread.ofVirtual()::start)
                         .exceptionally(_ -> false);
 
-        a.await(a.beginClose(), "close", "A stream never ends by itself. " + DRAIN);
-
-        a.await(ended, "The consumer's stream", DRAIN);
+        Future<?> closing = a.beginClose();
+        cluster.require(
+                eventually(() -> Layout.isFree(a.rpcSocket())),
+                "The stopping node still accepts calls.",
+                DRAIN);
+        cluster.require(
+                soon(ended::isDone),
+                "The grace is 100 ms, and seconds later the stream is still open.",
+                "A stream never ends by itself. " + DRAIN);
+        a.await(closing, "close", DRAIN);
     }
 
     @Test
@@ -194,7 +233,7 @@ abstract class DrainChecks extends NodeChecks {
         a.allow(grace);
         a.start();
         cluster.elect("a");
-        CompletableFuture<Void> commit = a.raft().holdProposals();
+        CompletableFuture<Void> commit = a.raft().holdMajority();
         try {
             Future<?> append =
                     LogGrpc.newFutureStub(a.channel()).produce(WatchedNode.request(1, "one"));

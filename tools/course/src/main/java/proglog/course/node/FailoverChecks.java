@@ -85,7 +85,7 @@ public abstract class FailoverChecks {
     }
 
     /// The first failure of the reader's test on `image`.
-    private Optional<Throwable> run(String image) {
+    private Optional<Throwable> run(String image) throws IOException {
         var results = new SummaryGeneratingListener();
         System.setProperty(Image.GIVEN, image);
         try {
@@ -99,8 +99,28 @@ public abstract class FailoverChecks {
         } finally {
             System.clearProperty(Image.GIVEN);
         }
+        requireNoContainer(image);
         return results.getSummary().getFailures().stream()
                 .map(failure -> failure.getException())
                 .findFirst();
+    }
+
+    // Only this check knows the image's name, so all of its containers are the test's.
+    private static void requireNoContainer(String image) throws IOException {
+        List<String> left =
+                Image.run("docker", "ps", "--format", "{{.Image}} {{.ID}}")
+                        .lines()
+                        .filter(line -> line.startsWith(image + " "))
+                        .map(line -> line.substring(image.length() + 1))
+                        .toList();
+        for (String container : left) {
+            Image.run("docker", "rm", "--force", "--volumes", container);
+        }
+        if (!left.isEmpty()) {
+            throw new Story(
+                    "Your test has left %s containers running.".formatted(left.size()),
+                    List.of(),
+                    "Stop them in an @AfterEach method, which also runs after a failure.");
+        }
     }
 }

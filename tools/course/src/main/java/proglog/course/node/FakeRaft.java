@@ -4,9 +4,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
 import proglog.Deadline;
@@ -14,7 +18,6 @@ import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Leadership;
-import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
 import proglog.course.StubRaft;
 
@@ -28,29 +31,44 @@ final class FakeRaft extends StubRaft {
     private final FakeCluster cluster;
     private final ClusterNode self;
     private final @Nullable StateMachine<Long> machine;
-    private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final AtomicLong questions = new AtomicLong(); // for the leader or the voters
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     private volatile CompletableFuture<Void> changeGate = CompletableFuture.completedFuture(null);
     volatile long barrierMillis; // how long a barrier takes
-    volatile boolean isLagging; // so that no barrier ends
+    volatile Duration changeTime = Duration.ZERO; // how long a change seems to take
     volatile boolean isCutOff; // so that each barrier fails, although it knows a leader
     volatile Runnable beforeChange = () -> {};
     volatile Runnable beforeClose = () -> {};
+    volatile Runnable beforeAwaitingALeader = () -> {};
+    private CompletableFuture<Long> lastProposal = CompletableFuture.completedFuture(0L);
+    private CompletableFuture<Void> lastChange = CompletableFuture.completedFuture(null);
     private int applied; // how many of the cluster's commands
-    private long questions; // calls of leadership
-    private boolean isChanging;
     private boolean isClosed;
     private @Nullable RuntimeException thrownAtClose;
 
-    /// @param machine none for a check that appends nothing
+    /// For [FakeCluster#start].
     FakeRaft(FakeCluster cluster, ClusterNode self, @Nullable StateMachine<Long> machine) {
+        super(self.name());
         this.cluster = cluster;
         this.self = self;
         this.machine = machine;
     }
 
-    /// Commits no proposal until the result is completed.
-    CompletableFuture<Void> holdProposals() {
+    String name() {
+        return self.name();
+    }
+
+    void hear(long term, Optional<ClusterNode> leader, List<ClusterNode> voters) {
+        if (term != super.leadership().term()) {
+            lastChange.completeExceptionally(
+                    new OutcomeUnknownException("this node lost leadership"));
+        }
+        var _ = learn(voters);
+        var _ = learn(new Leadership(term, leader, leader.equals(Optional.of(self))));
+    }
+
+    /// Commits no proposal and ends no barrier until the result is completed.
+    CompletableFuture<Void> holdMajority() {
         gate = new CompletableFuture<>();
         return gate;
     }
@@ -62,159 +80,185 @@ final class FakeRaft extends StubRaft {
     }
 
     @Override
-    public CompletableFuture<Long> propose(long term, Bytes command) {
-        if (!leadership().isSelf()) {
-            return CompletableFuture.failedFuture(notLeader());
+    protected CompletableFuture<Long> replicate(Bytes command) {
+        synchronized (cluster) {
+            cluster.step(name() + " proposes a command");
+            lastProposal =
+                    gate.thenCombineAsync(
+                            lastProposal.exceptionally(_ -> 0L),
+                            (_, _) -> commit(command),
+                            Thread::startVirtualThread);
+            return lastProposal;
         }
-        cluster.step(self.name() + " proposes a command");
-        return gate.thenApply(_ -> commit(command));
     }
 
     private long commit(Bytes command) {
         synchronized (cluster) {
-            if (isClosed) {
-                throw new OutcomeUnknownException("Raft was closed during the append");
-            }
             cluster.commit(command);
             return catchUp();
         }
     }
 
     /// Applies the commands that are missing here, and returns the last result.
-    private long catchUp() {
+    long catchUp() {
         synchronized (cluster) {
             long result = -1;
-            for (var all = cluster.commands(); machine != null && applied < all.size(); applied++) {
-                result = machine.apply(applied + 1L, all.get(applied));
+            List<Bytes> all = isClosed || failure().isDone() ? List.of() : cluster.commands();
+            try {
+                for (; machine != null && applied < all.size(); applied++) {
+                    result = apply(machine, applied + 1, all.get(applied));
+                }
+            } catch (RuntimeException thrown) {
+                cluster.step("the state machine of %s throws %s".formatted(name(), thrown));
+                throw thrown;
             }
             return result;
         }
     }
 
     @Override
-    public CompletableFuture<Void> barrier() {
-        if (cluster.leader().isEmpty()) {
-            return CompletableFuture.failedFuture(new LogUnavailableException("no leader"));
-        }
-        if (isCutOff) {
+    protected CompletableFuture<Void> confirm() {
+        if (isCutOff || super.leadership().leader().isEmpty()) {
             return CompletableFuture.failedFuture(new LogUnavailableException("no majority"));
         }
-        if (isLagging) {
-            return new CompletableFuture<>();
+        if (!gate.isDone()) {
+            cluster.step(name() + " waits for a barrier");
         }
-        catchUp();
-        return barrierMillis == 0
-                ? CompletableFuture.completedFuture(null)
-                : new CompletableFuture<Void>()
-                        .completeOnTimeout(null, barrierMillis, MILLISECONDS);
+        return gate.thenRunAsync(this::catchUp, after(barrierMillis));
+    }
+
+    private static Executor after(long millis) {
+        return CompletableFuture.delayedExecutor(millis, MILLISECONDS, Thread::startVirtualThread);
     }
 
     @Override
     public CompletableFuture<Void> addVoter(ClusterNode node) {
-        return change("addVoter", node.name(), () -> cluster.addVoter(node));
+        return change(
+                "addVoter",
+                node.name(),
+                () -> changeVoters(node.name(), voters -> voters.put(node.name(), node)));
     }
 
     @Override
     public CompletableFuture<Void> removeVoter(String name) {
-        return change("removeVoter", name, () -> cluster.removeVoter(name));
+        return change(
+                "removeVoter",
+                name,
+                () ->
+                        name.equals(name())
+                                ? rejected("a leader cannot remove itself")
+                                : changeVoters(name, voters -> voters.remove(name)));
     }
 
     @Override
     public CompletableFuture<Void> transferLeadership(String name) {
-        return change("transferLeadership", name, () -> cluster.elect(name));
+        return change("transferLeadership", name, () -> transfer(name));
     }
 
-    private CompletableFuture<Void> change(String method, String name, Runnable effect) {
-        String call = "%s calls %s(%s)".formatted(self.name(), method, name);
+    private CompletableFuture<Void> change(
+            String method, String name, Supplier<CompletableFuture<Void>> outcome) {
+        String call = "%s calls %s(%s)".formatted(name(), method, name);
         beforeChange.run();
         synchronized (cluster) {
-            if (!leadership().isSelf()) {
+            if (!super.leadership().isSelf()) {
                 cluster.step(call + ", but does not lead");
                 return CompletableFuture.failedFuture(notLeader());
             }
-            if (isChanging) {
-                cluster.step(call + " while another change is pending");
-                return CompletableFuture.failedFuture(
-                        new LogUnavailableException("another change is pending"));
-            }
             cluster.step(call);
-            isChanging = true;
+            return new SlowCall(
+                    request(
+                            lastChange.isDone()
+                                    ? outcome
+                                    : () -> rejected("another change is pending")),
+                    changeTime);
         }
-        return changeGate.thenRunAsync(
-                () -> finishChange(name, effect),
-                CompletableFuture.delayedExecutor(CHANGE_MILLIS, MILLISECONDS));
     }
 
-    private void finishChange(String name, Runnable effect) {
+    private CompletableFuture<Void> rejected(String why) {
+        cluster.step("that fails, because " + why);
+        return CompletableFuture.failedFuture(new LogUnavailableException(why));
+    }
+
+    private CompletableFuture<Void> changeVoters(
+            String name, Consumer<Map<String, ClusterNode>> change) {
+        cluster.beginChange(change);
+        return ask(name, () -> cluster.endChange(true));
+    }
+
+    private CompletableFuture<Void> transfer(String name) {
+        if (name.equals(name())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return cluster.voters().stream().anyMatch(voter -> voter.name().equals(name))
+                ? ask(name, () -> cluster.elect(name))
+                : rejected(name + " is not a voter");
+    }
+
+    // A change that has its `effect` a little later, if the node `name` responds.
+    private CompletableFuture<Void> ask(String name, Runnable effect) {
+        CompletableFuture<Void> change = new CompletableFuture<>();
+        lastChange = change;
+        var _ = changeGate.thenRunAsync(() -> finish(change, name, effect), after(CHANGE_MILLIS));
+        return change;
+    }
+
+    private void finish(CompletableFuture<Void> change, String name, Runnable effect) {
         synchronized (cluster) {
-            isChanging = false;
-            if (isClosed || !cluster.answers(name)) {
+            if (change.isDone()) {
+                return; // a later term has ended it
+            }
+            lastChange = CompletableFuture.completedFuture(null);
+            if (!isClosed && cluster.answers(name)) {
+                effect.run();
+                change.complete(null);
+            } else {
                 String why = isClosed ? "Raft is closed" : name + " does not respond";
                 cluster.step("that fails, because " + why);
-                throw new LogUnavailableException(why);
+                cluster.endChange(false);
+                change.completeExceptionally(new OutcomeUnknownException(why));
             }
-            effect.run();
         }
-    }
-
-    private NotLeaderException notLeader() {
-        return new NotLeaderException(self.name(), cluster.leader());
     }
 
     @Override
     public Leadership leadership() {
-        synchronized (cluster) {
-            questions++;
-            Optional<ClusterNode> leader = cluster.leader();
-            return new Leadership(
-                    cluster.term(), leader, !isClosed && leader.equals(Optional.of(self)));
-        }
+        questions.incrementAndGet();
+        return super.leadership();
     }
 
     @Override
     public List<ClusterNode> nodes() {
-        return cluster.voters();
+        questions.incrementAndGet();
+        return super.nodes();
     }
 
-    // Like a real engine it tells of changes on a thread of its own, and until it is closed.
     @Override
-    public Registration listen(Consumer<Leadership> listener) {
-        Leadership first = leadership();
-        listener.accept(first);
-        return Thread.ofVirtual().name("listener").start(() -> tell(listener, first))::interrupt;
-    }
-
-    private void tell(Consumer<Leadership> listener, Leadership first) {
-        Leadership told = first;
-        while (!isClosed() && Deadline.never().pause(Duration.ofMillis(1))) {
-            Leadership now = leadership();
-            if (!now.equals(told)) {
-                told = now;
-                listener.accept(now);
-            }
+    public boolean hasVote(ClusterNode node) {
+        synchronized (cluster) {
+            return super.hasVote(node) && cluster.isSettled();
         }
     }
 
     @Override
-    public CompletableFuture<String> failure() {
-        return failure;
+    public Optional<String> obstacle() {
+        return Optional.of("the leader commits nothing")
+                .filter(_ -> isCutOff && super.leadership().isSelf());
     }
 
     @Override
-    public CompletableFuture<Void> snapshot() {
-        return CompletableFuture.completedFuture(null);
+    public ClusterNode awaitLeader(Duration timeout) {
+        beforeAwaitingALeader.run();
+        return super.awaitLeader(timeout);
     }
 
-    /// Whether the node asks for the leadership within `time`.
+    /// Whether the node asks for the leader or the voters within `time`.
     boolean isAskedWithin(Duration time) {
         long before = questions();
         return Deadline.after(time).poll(Duration.ofMillis(5), () -> questions() > before);
     }
 
     long questions() {
-        synchronized (cluster) {
-            return questions;
-        }
+        return questions.get();
     }
 
     boolean isClosed() {
@@ -233,17 +277,19 @@ final class FakeRaft extends StubRaft {
     /// Applies commands to the last moment, as a real engine may.
     @Override
     public void close() {
+        if (isClosed()) {
+            return;
+        }
+        cluster.step(name() + " closes its Raft");
         beforeClose.run();
         synchronized (cluster) {
-            if (!isClosed) {
-                isClosed = true;
-                cluster.step(self.name() + " closes its Raft");
-                try {
-                    catchUp();
-                } catch (RuntimeException thrown) {
-                    thrownAtClose = thrown;
-                }
+            try {
+                catchUp();
+            } catch (RuntimeException thrown) {
+                thrownAtClose = thrown;
             }
+            isClosed = true;
         }
+        super.close();
     }
 }

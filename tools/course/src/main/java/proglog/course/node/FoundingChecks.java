@@ -1,5 +1,6 @@
 package proglog.course.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -140,12 +141,52 @@ public abstract class FoundingChecks {
     }
 
     @Test
+    void decidesEveryCensusOfThreePeers() {
+        String rules =
+                "With a cluster's response, a node joins unless it is a voter. Without one it"
+                        + " waits, unless it is the first peer and all others are empty.";
+        List<String> nodes = List.of("a", "b", "c", "d");
+        for (String self : nodes) {
+            List<String> others = PEERS.stream().filter(peer -> !peer.equals(self)).toList();
+            for (Set<String> empty : subsets(others)) {
+                boolean isAllNew = empty.containsAll(others);
+                boolean founds = isAllNew && self.equals(PEERS.getFirst());
+                requireStep(self, empty, Optional.empty(), founds ? Step.FOUND : Step.WAIT, rules);
+                for (Set<String> voters : subsets(nodes)) {
+                    // Some peer that has its disk has responded for the cluster.
+                    if (others.stream()
+                            .anyMatch(peer -> voters.contains(peer) && !empty.contains(peer))) {
+                        requireStep(
+                                self,
+                                empty,
+                                Optional.of(voters),
+                                voters.contains(self) ? Step.WAIT : Step.JOIN,
+                                rules);
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<Set<String>> subsets(List<String> names) {
+        return IntStream.range(0, 1 << names.size())
+                .mapToObj(bits ->
+                        Set.copyOf(
+                                names.stream()
+                                        .filter(name -> ((bits >> names.indexOf(name)) & 1) == 1)
+                                        .toList()))
+                .toList();
+    }
+
+    @Test
     void theLeaderRemovesTheVotersWithoutDisks() throws Exception {
         List<ClusterNode> voters = Engines.localNodes("a", "b", "c", "d", "e", "f", "g");
         voters.forEach(cluster::addVoter);
         cluster.elect("a");
         cluster.step("of the voters a to g, the disks of b, c and d are empty");
-        FakeRaft raft = new FakeRaft(cluster, voters.getFirst(), null);
+        FakeRaft raft = cluster.start(voters.getFirst(), null);
+        cluster.step("each change takes 3 s");
+        raft.changeTime = Duration.ofSeconds(3);
         raft.beforeChange =
                 () -> {
                     int attempts = cluster.count("removeVoter") == 0 ? 1 : 0; // whichever is first

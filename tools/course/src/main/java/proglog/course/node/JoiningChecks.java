@@ -2,13 +2,14 @@ package proglog.course.node;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,9 @@ public abstract class JoiningChecks extends NodeChecks {
     private static final String RUN =
             "Start the Roster with the tag '<raft address> <rpc address>'. On every node, call"
                     + " admit with its members() every 100 ms or so, until the node stops.";
+    private static final String STOP =
+            "The Roster and the thread that admits are parts, too. Close them first: interrupt that"
+                    + " thread, and let admit throw its InterruptedException.";
 
     /// One round of the reader's admission.
     protected abstract void admit(Consensus<?> raft, Map<String, String> members) throws Exception;
@@ -48,7 +52,7 @@ public abstract class JoiningChecks extends NodeChecks {
         cluster.elect("a");
         cluster.step("%s calls admit with the members %s".formatted(on.name(), members));
         try {
-            admit(new FakeRaft(cluster, on, null), members);
+            admit(cluster.start(on, null), members);
         } catch (UnsupportedOperationException unwritten) {
             throw unwritten;
         } catch (Exception failure) {
@@ -89,6 +93,16 @@ public abstract class JoiningChecks extends NodeChecks {
         cluster.require(
                 cluster.count("addVoter") == 0,
                 "A follower has tried to add a voter.",
+                "Do nothing unless raft.leadership().isSelf().");
+    }
+
+    @Test
+    void aNodeThatKnowsNoClusterAddsNoVoter() {
+        cluster.step("no leader has called c yet, so c knows no leader and no voter");
+        round(C, List.of(A), tags(A, C));
+        cluster.require(
+                cluster.count("addVoter") == 0,
+                "A node that does not lead has tried to add a voter.",
                 "Do nothing unless raft.leadership().isSelf().");
     }
 
@@ -183,7 +197,7 @@ public abstract class JoiningChecks extends NodeChecks {
         // Until some rounds have found nothing to do, or the node has stopped looking.
         long before = a.raft().questions();
         Deadline.after(Duration.ofMillis(300))
-                .poll(Duration.ofMillis(5), () -> a.raft().questions() > before + 3);
+                .poll(Duration.ofMillis(5), () -> a.raft().questions() > before + 6);
 
         cluster.step("a, b and c are voters; later b loses its vote, and stays a member");
         cluster.removeVoter("b");
@@ -204,28 +218,75 @@ public abstract class JoiningChecks extends NodeChecks {
     }
 
     @Test
-    void closingStopsGossip(@TempDir Path folder) throws Exception {
-        String advice =
-                "The Roster and the thread that admits are parts, too. Close them first, and let"
-                        + " admit throw its InterruptedException.";
+    void stopsInTheMiddleOfARound(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
         CompletableFuture<Void> change = a.raft().holdChanges();
-        next(folder).start(a);
-        cluster.require(eventually(() -> cluster.count("addVoter") > 0), "a does not add b.", RUN);
-        cluster.silence("b", Integer.MAX_VALUE);
+        try {
+            next(folder).start(a);
+            cluster.require(
+                    eventually(() -> cluster.count("addVoter") > 0), "a does not add b.", RUN);
+            cluster.step("b is slow to catch up, so that future does not complete");
+            a.close("addVoter may take an hour, so close cannot wait for it. " + STOP);
+            cluster.require(
+                    soon(() -> Layout.isFreeForUdp(a.gossipSocket().getPort())),
+                    "The Roster still runs after close.",
+                    STOP);
+            cluster.require(
+                    !keepsAsking(a.raft(), Duration.ofMillis(250)),
+                    "A thread still calls admit after close.",
+                    STOP);
+        } finally {
+            change.complete(null);
+        }
+    }
 
-        Future<?> closing = a.beginClose(); // while admit waits for the change
-        Deadline.after(Duration.ofMillis(200)).poll(Duration.ofMillis(1), closing::isDone);
-        change.complete(null);
-        a.await(closing, "close", advice);
+    @Test
+    void endsItsRoundsBeforeItClosesRaft(@TempDir Path folder) throws Exception {
+        WatchedNode a = leader(folder);
+        FakeRaft raft = a.raft();
+        Duration gap = period(raft).multipliedBy(2).plusMillis(100);
+        raft.beforeClose =
+                () -> {
+                    if (keepsAsking(raft, gap)) {
+                        cluster.step("that takes a while, and further rounds call it");
+                    }
+                };
+        a.close(STOP);
+        cluster.require(
+                cluster.count("further rounds") == 0,
+                "Raft was closed while the rounds still used it.",
+                STOP);
+    }
 
+    // The time from one round of the node to the next, up to a second.
+    private static Duration period(FakeRaft raft) {
+        raft.isAskedWithin(Duration.ofSeconds(1));
+        long begun = System.nanoTime();
+        raft.isAskedWithin(Duration.ofSeconds(1));
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    // A round that was told to end may still make its last calls, but not five times over.
+    private static boolean keepsAsking(FakeRaft raft, Duration gap) {
+        return IntStream.range(0, 5).allMatch(_ -> raft.isAskedWithin(gap));
+    }
+
+    @Test
+    void aStartWithoutAServerLeavesNoRosterOpen(@TempDir Path folder) throws IOException {
+        String advice =
+                "Whichever part fails to start, close those that have, and throw the failure.";
+        WatchedNode a = next(folder);
+        try (var taken = new ServerSocket()) {
+            taken.bind(a.rpcSocket());
+            cluster.step("another program listens on a's port");
+            a.start();
+            throw cluster.story("The start has returned, but a cannot listen.", advice, null);
+        } catch (IOException failure) {
+            cluster.step("the start throws " + failure);
+        }
         cluster.require(
-                eventually(() -> Layout.isFreeForUdp(a.gossipSocket().getPort())),
-                "The Roster still runs after close.",
-                advice);
-        cluster.require(
-                eventually(() -> !a.raft().isAskedWithin(Duration.ofMillis(250))),
-                "A thread still calls admit after close.",
+                !a.runsRaft() && soon(() -> Layout.isFreeForUdp(a.gossipSocket().getPort())),
+                "Raft or the Roster still runs after the failed start.",
                 advice);
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,7 +68,15 @@ public abstract class MovingChecks {
                     lookups.incrementAndGet();
                     return found;
                 };
-        GossipNode node = gossip().start(name, listen, PEERS, tag, names);
+        GossipNode node;
+        try {
+            node = gossip().start(name, listen, PEERS, tag, names);
+        } catch (NoSuchElementException missing) {
+            throw cluster.story(
+                    "The start needs an address that DNS does not have.",
+                    "Announce listen while the node's own name has none. " + LOOK_UP,
+                    missing);
+        }
         started.add(node);
         cluster.require(
                 listen.equals(node.address()), "address() is not `listen`.", "Bind `listen`.");

@@ -61,6 +61,11 @@ abstract class NodeChecks {
         return Deadline.after(WatchedNode.LIMIT).poll(Duration.ofMillis(5), condition);
     }
 
+    /// For the effect of a call that has returned, such as a port that becomes free.
+    static boolean soon(BooleanSupplier condition) {
+        return Deadline.after(Duration.ofSeconds(4)).poll(Duration.ofMillis(5), condition);
+    }
+
     @AfterEach
     final void stopTheNodes() throws InterruptedException {
         for (WatchedNode node : nodes) {

@@ -64,15 +64,21 @@ public abstract class ProbeChecks extends NodeChecks {
         WatchedNode b = next(folder);
         b.start(a);
 
+        cluster.reach("b");
         cluster.step("b hears from the leader, and has no vote yet");
         requireProbes(b, true, false, upgrade);
-        cluster.addVoter(b.self());
-        b.raft().isLagging = true;
-        cluster.step("b is a voter, and far behind the leader");
-        requireProbes(b, true, false, upgrade);
-        b.raft().isLagging = false;
-        b.raft().barrierMillis = 50;
-        cluster.step("b catches up, and its barrier takes 50 ms");
+
+        cluster.beginChange(voters -> voters.put("b", b.self()));
+        cluster.step("an entry makes b a voter, so raft.nodes() lists it, but is not committed");
+        requireProbes(b, true, false, "The next leader may delete that entry. " + upgrade);
+
+        cluster.endChange(true);
+        b.raft().barrierMillis = 3_000;
+        cluster.step("the entry is committed; b falls behind, and its barrier takes 3 s");
+        requireProbes(b, true, false, "It needs longer than a second. " + upgrade);
+
+        b.raft().barrierMillis = 200;
+        cluster.step("b catches up, and its barrier takes 200 ms");
         requireProbes(b, true, true, "An upgrade would wait forever.");
         requireProbes(a, true, true, "An upgrade would wait forever.");
 
@@ -96,7 +102,7 @@ public abstract class ProbeChecks extends NodeChecks {
         cluster.elect("no node");
         requireProbes(a, true, false, "It gets calls that it cannot serve.");
         cluster.step("a's disk fails, and its Raft stops");
-        a.raft().failure().complete("the disk has failed");
+        a.raft().fail("the disk has failed");
         requireProbes(a, false, false, "It gets calls that it cannot serve.");
     }
 

@@ -176,7 +176,7 @@ public abstract class SecureChecks extends DrainChecks {
                 "mylog.records should count append and read, but counts " + counted,
                 advice);
         cluster.require(
-                eventually(() ->
+                soon(() ->
                         spans.getFinishedSpanItems().stream()
                                         .filter(span -> span.getKind() == SpanKind.SERVER)
                                         .count()
@@ -191,6 +191,7 @@ public abstract class SecureChecks extends DrainChecks {
         List<Wired> checks =
                 List.of(
                         WiringChecks::onlyTheFounderBeginsACluster,
+                        WiringChecks::anyNodeMayBeTheFounder,
                         WiringChecks::servesTheLogOfTheCluster,
                         WiringChecks::listensOnlyAtItsAddress,
                         WiringChecks::closingStopsAllParts,

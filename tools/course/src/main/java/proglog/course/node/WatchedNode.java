@@ -105,6 +105,7 @@ final class WatchedNode {
                 raft != null,
                 "The node has started without Raft.",
                 "Start Raft with config.engine().start(…).");
+        raft().beforeAwaitingALeader = () -> {};
     }
 
     private Consensus<Long> engine(ConsensusConfig config, StateMachine<Long> machine) {
@@ -112,7 +113,15 @@ final class WatchedNode {
         if (cluster.voters().isEmpty()) {
             config.founders().forEach(cluster::addVoter);
         }
-        raft = new FakeRaft(cluster, config.self(), machine);
+        raft = cluster.start(config.self(), machine);
+        Thread starting = Thread.currentThread();
+        raft().beforeAwaitingALeader =
+                () ->
+                        cluster.require(
+                                !Thread.currentThread().equals(starting),
+                                "The start waits for a leader.",
+                                "There may be none until other nodes have started. Return when the"
+                                        + " server listens.");
         if (isRaftBroken) {
             raft().close();
             throw new IllegalStateException("Raft's files are corrupt");

@@ -5,13 +5,11 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.ConsensusConfig;
 import proglog.v1.GetServersRequest;
@@ -84,7 +82,7 @@ public abstract class WiringChecks extends NodeChecks {
     @Test
     void servesWhileManyAppendsWait(@TempDir Path folder) throws Exception {
         WatchedNode a = leader(folder);
-        CompletableFuture<Void> commit = a.raft().holdProposals();
+        CompletableFuture<Void> commit = a.raft().holdMajority();
         try {
             a.beginManyAppends();
         } finally {
@@ -112,7 +110,7 @@ public abstract class WiringChecks extends NodeChecks {
 
         cluster.require(!a.runsRaft(), "Raft still runs after close.", CLOSE);
         cluster.require(
-                eventually(() -> Layout.isFree(a.rpcSocket())),
+                soon(() -> Layout.isFree(a.rpcSocket())),
                 "The server still listens after close.",
                 CLOSE);
         a.close("Closing a second time must do nothing.");
@@ -205,8 +203,7 @@ public abstract class WiringChecks extends NodeChecks {
         a.produce(1, "one", WIRE);
         a.raft().beforeClose =
                 () -> {
-                    if (!Deadline.after(Duration.ofSeconds(5))
-                            .poll(Duration.ofMillis(5), () -> Layout.isFree(a.rpcSocket()))) {
+                    if (!soon(() -> Layout.isFree(a.rpcSocket()))) {
                         cluster.step("a still accepts calls");
                     }
                 };
@@ -233,6 +230,10 @@ public abstract class WiringChecks extends NodeChecks {
             throw cluster.story("The start has returned, but Raft has thrown.", advice, null);
         } catch (IOException | IllegalStateException failure) {
             cluster.step("the start throws " + failure);
+            cluster.require(
+                    (failure + " " + failure.getCause()).contains("corrupt"),
+                    "The start has thrown another exception, which hides the reason.",
+                    advice);
         }
 
         cluster.require(!a.hasOpenFiles(), "The log is open after the failed start.", advice);
@@ -245,10 +246,10 @@ public abstract class WiringChecks extends NodeChecks {
         cluster.require(!a.node().failure().isDone(), "A sound node reports a failure.", advice);
 
         cluster.step("a's disk fails, and its Raft stops");
-        a.raft().failure().complete("the disk has failed");
+        a.raft().fail("the disk has failed");
 
         cluster.require(
-                eventually(() -> a.node().failure().getNow("").equals("the disk has failed")),
+                soon(() -> a.node().failure().getNow("").equals("the disk has failed")),
                 "The node does not report why its Raft has stopped.",
                 advice);
     }
