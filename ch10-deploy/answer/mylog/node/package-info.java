@@ -6,7 +6,8 @@
 ///
 /// [Node] stays on 127.0.0.1. [Pod] runs the parts for a network: [SecureNode] admits clients by
 /// their certificates, [DnsGossip] finds nodes whose addresses change, and [Founding] keeps a node
-/// that has lost its disk from voting or founding. Gossip and the admin port are not authenticated.
+/// that has lost its disk from voting or founding. [TracedRaft] carries a trace from node to node.
+/// Gossip and the admin port are not authenticated.
 @NullMarked
 package mylog.node;
 

@@ -3,10 +3,6 @@ package proglog.course.node;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
 import proglog.consensus.Consensus;
 import proglog.consensus.StateMachine;
+import proglog.course.ForwardingRaft;
 import proglog.course.NodeConfig;
 
 /// `MYLOG_FAULT`: stands between a node and its Raft, and loses one acknowledged record, which the
 /// reader's test must notice. For many threads.
-final class Fault implements StateMachine<Long>, InvocationHandler {
+final class Fault implements StateMachine<Long> {
 
     /// The followers skip their third command, so only the first leader has its record.
     static final String EARLY = "early";
@@ -37,7 +34,6 @@ final class Fault implements StateMachine<Long>, InvocationHandler {
         this.machine = machine;
     }
 
-    @SuppressWarnings("unchecked") // The proxy passes calls on to a Consensus<Long>.
     static NodeConfig.Engine planted(String kind, NodeConfig.Engine engine) {
         if (kind.isEmpty()) {
             return engine;
@@ -48,24 +44,21 @@ final class Fault implements StateMachine<Long>, InvocationHandler {
         }
         return (config, machine) -> {
             Fault fault = new Fault(kind, machine);
-            fault.raft = engine.start(config, fault);
-            Class<?>[] types = {Consensus.class};
-            return (Consensus<Long>)
-                    Proxy.newProxyInstance(types[0].getClassLoader(), types, fault);
+            return fault.around(engine.start(config, fault));
         };
     }
 
-    @Override
-    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-        boolean isLate = kind.equals(LATE) && followed.get() > 0 && leads();
-        if (isLate && method.getName().equals("propose") && !hasProposed.getAndSet(true)) {
-            return CompletableFuture.completedFuture(0L);
-        }
-        try {
-            return method.invoke(raft, arguments);
-        } catch (InvocationTargetException thrown) {
-            throw thrown.getTargetException();
-        }
+    private Consensus<Long> around(Consensus<Long> started) {
+        raft = started;
+        return new ForwardingRaft<>(started) {
+            @Override
+            public CompletableFuture<Long> propose(long term, Bytes command) {
+                boolean isLate = kind.equals(LATE) && followed.get() > 0 && leads();
+                return isLate && !hasProposed.getAndSet(true)
+                        ? CompletableFuture.completedFuture(0L)
+                        : super.propose(term, command);
+            }
+        };
     }
 
     private boolean leads() {

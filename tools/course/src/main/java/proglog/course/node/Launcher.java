@@ -20,13 +20,14 @@ public final class Launcher {
 
     private static final String USAGE =
             """
-            usage: ./learn run 10 [single | kills] [jraft | scratch] | pod | image [name:tag] | k8s
+            usage: ./learn run 10 [single | kills] [jraft | scratch] | pod | trace | image [name:tag] | k8s
               (nothing)  three nodes, until Ctrl-C
               single     one node, until Ctrl-C
               kills      kills nodes under load, then compares their logs with what was acknowledged
               scratch    your Raft from an empty class, whichever road you are on
               jraft      SOFAJRaft in the place of your Raft
               pod        one node with TLS and probes (stage secure-node), until Ctrl-C
+              trace      follows one append through three secure nodes (stage cluster-trace)
               image      builds the image of your Dockerfile (stage image), by default as mylog:1
               k8s        plays your manifests (stage volumes) in a model of Kubernetes\
             """;
@@ -59,6 +60,9 @@ public final class Launcher {
         if (words.equals(List.of("pod")) || (words.indexOf("image") == 0 && words.size() <= 2)) {
             return runPod(main, words);
         }
+        if (words.equals(List.of("trace"))) {
+            return trace(main, clients);
+        }
         if (words.equals(List.of("k8s"))) {
             return ManifestChecks.show();
         }
@@ -69,6 +73,20 @@ public final class Launcher {
             return 2;
         }
         return new Launcher(main).run(words, clients);
+    }
+
+    private static int trace(Class<?> main, Function<ClientConfig, Client> clients) {
+        try {
+            Path folder = DATA.resolve("trace");
+            delete(Files.createDirectories(folder));
+            Trace trace = TraceRun.follow(main, clients, folder, System.out::println);
+            trace.lines().forEach(System.out::println);
+            System.out.println("nodes that apply the append in this trace: " + trace.appliers());
+            return 0;
+        } catch (IOException failure) {
+            System.err.println(failure.getMessage());
+            return 1;
+        }
     }
 
     // By name, because the reader's Main may be older than the class Pod.

@@ -120,7 +120,14 @@ public record PodProcess(
         boolean isFounder = Files.exists(data.resolve("FOUND"));
         ProbedNode node =
                 nodes.start(
-                        new NodeConfig(self, data, isFounder, GOSSIP, List.of(), GRACE, engine),
+                        new NodeConfig(
+                                self,
+                                data,
+                                isFounder,
+                                GOSSIP,
+                                List.of(),
+                                GRACE,
+                                ReadersParts.traced(engine, pod.telemetry())),
                         pod);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(name, node), "close"));
         admin.node = node;

@@ -58,9 +58,15 @@ final class Processes implements Nodes, AutoCloseable {
     ///
     /// @param main a class whose `main` passes its arguments to [Launcher#run]
     static Processes open(Class<?> main, Layout layout) throws IOException {
+        return open(main, main, layout);
+    }
+
+    /// The same for a `main` of the course, on the class path of the class `readers`.
+    static Processes open(Class<?> main, Class<?> readers, Layout layout) throws IOException {
         String road = "-Dproglog.course.road=" + System.getProperty("proglog.course.road");
         return open(
-                new NodeProgram(main.getName(), Workspace.classPath(main), List.of(road)), layout);
+                new NodeProgram(main.getName(), Workspace.classPath(readers), List.of(road)),
+                layout);
     }
 
     /// The same for a program that is not on this process's class path.
