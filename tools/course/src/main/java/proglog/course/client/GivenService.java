@@ -75,6 +75,7 @@ final class GivenService extends LogGrpc.LogImplBase {
         }
         CompletableFuture<Long> result =
                 raft.propose(raft.leadership().term(), Bytes.wrap(request.toByteArray()));
+        result.exceptionally(_ -> 0L).join(); // Raft ends it in a limited time
         if (result.isCompletedExceptionally()) {
             boolean isRefused = result.exceptionNow() instanceof NotLeaderException;
             call.onError((isRefused ? Status.UNAVAILABLE : Status.ABORTED).asException());
