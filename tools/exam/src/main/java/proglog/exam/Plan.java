@@ -29,7 +29,7 @@ record Plan(
         boolean isScored) {
 
     private static final String MAIN = "mylog.node.Main";
-    private static final String SECURE_MAIN = "proglog.course.exam.SecureMember";
+    private static final String SECURE_MAIN = "proglog.course.node.SecureMember";
     private static final String OWN_RAFT = "-Dproglog.course.road=second";
 
     /// Reads the file that the workbook's `ExamCommand` has written.

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import proglog.consensus.Consensus;
 import proglog.course.NodeConfig;
+import proglog.course.RunningNode;
 import proglog.course.observability.LocalTelemetry;
 
 /// Finds the reader's classes of this chapter by their names, because a project's `Main` and `Pod`
 /// may be older than they are.
-final class ReadersParts {
+public final class ReadersParts {
 
     private ReadersParts() {}
 
@@ -36,8 +37,13 @@ final class ReadersParts {
         }
     }
 
+    /// Starts the main road's `Node`.
+    public static RunningNode startPlain(NodeConfig config) throws IOException {
+        return (RunningNode) call("Node", "start", List.of(NodeConfig.class), config);
+    }
+
     /// Starts a `SecureNode` that serves only the client root, and prints its spans.
-    static ProbedNode startSecure(NodeConfig config, Path certs) throws IOException {
+    public static ProbedNode startSecure(NodeConfig config, Path certs) throws IOException {
         var pod =
                 new PodConfig(
                         config.rpcSocket(), certs, "root produce consume", LocalTelemetry.start(0));
