@@ -10,8 +10,8 @@ import java.util.List;
 /// @param prevLogTerm term of prevLogIndex entry
 /// @param entries log entries to store (empty for heartbeat; may send more than one for efficiency)
 /// @param leaderCommit leader's commitIndex
-/// @param call number of this call, which no call of another term has; the reply repeats it, which
-///   the paper leaves to the RPC library
+/// @param call any number that the leader chooses, or 0 if it needs none. The reply repeats it, so
+///   that a leader can tell what a reply belongs to
 public record AppendEntries(
         long term,
         String leaderId,

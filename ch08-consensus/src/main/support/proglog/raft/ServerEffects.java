@@ -49,10 +49,10 @@ final class ServerEffects implements RaftServer.Host {
 
     @Override
     public void send(String to, Message message) {
-        require(!to.equals(id), "%s sends a message to itself; count it without one", id);
+        require(!to.equals(id), "`%s` sends a message to itself; count it without one", id);
         require(
                 message.from().equals(id),
-                "%s sends a message that names %s as its sender",
+                "`%s` sends a message that names `%s` as its sender",
                 id,
                 message.from());
         count++;

@@ -31,8 +31,7 @@ final class AppliedEntries {
         if (!other.equals(entry)) {
             throw new PropertyViolation(
                     RaftProperty.STATE_MACHINE_SAFETY,
-                    "%s applies %s at index %s, where another server has applied %s."
-                            .formatted(
+                    Sentence.of("%s applies %s at index %s, where another server has applied %s.", 
                                     server,
                                     ServerView.describe(entry),
                                     entry.index(),
@@ -56,8 +55,7 @@ final class AppliedEntries {
         if (index >= firstIndex + entries.size() || !state(index).isIn(snapshot.data())) {
             throw new PropertyViolation(
                     RaftProperty.STATE_MACHINE_SAFETY,
-                    "%s restores a snapshot up to index %s that is not what was applied up to there."
-                            .formatted(server, index));
+                    Sentence.of("%s restores a snapshot up to index %s that is not what was applied up to there.", server, index));
         }
     }
 

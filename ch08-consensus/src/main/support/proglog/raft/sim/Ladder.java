@@ -178,7 +178,7 @@ final class Ladder {
             List<String> views =
                     story.end().stream()
                             .filter(one -> one.isUp() && takesPart(one))
-                            .map(one -> one.name() + " has " + one.voters())
+                            .map(one -> Sentence.of("%s has %s", one.name(), one.voters()))
                             .toList();
             drawing.append(
                     "\nThe voters were %s at first. In the end, %s.\n"

@@ -108,10 +108,9 @@ final class Move {
 
     /// Notes a breach unless the rule `holds`. The sentence is given without its subject, which is
     /// the server.
-    @SuppressWarnings("AnnotateFormatMethod") // the simulator depends on no library
     void require(boolean holds, String otherwise, Object... arguments) {
         if (!holds && breach.isEmpty()) {
-            breach = Optional.of(raft.id() + " " + otherwise.formatted(arguments));
+            breach = Optional.of(Sentence.of("%s ", raft.id()) + Sentence.of(otherwise, arguments));
         }
     }
 

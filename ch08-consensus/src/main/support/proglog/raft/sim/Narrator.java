@@ -2,6 +2,8 @@ package proglog.raft.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import proglog.raft.AppendEntries;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.LogEntry;
 
 /// Says in plain sentences what a step was, and what it has changed. For one step.
@@ -26,18 +28,18 @@ final class Narrator {
                     case ClusterStep.Wake _, ClusterStep.Tick _ -> wake();
                     case ClusterStep.Deliver deliver ->
                             new MessageNarrator(before, after, move).tell(deliver.message());
-                    case ClusterStep.Sync _ -> name + " has stored on disk what it had to.";
+                    case ClusterStep.Sync _ -> Sentence.of("%s has stored on disk what it had to.", name);
                     case ClusterStep.Crash _ -> crash();
-                    case ClusterStep.Restart _ -> name + " starts again, with what is on its disk.";
-                    case ClusterStep.ReplaceDisk _ -> name + " starts again with an empty disk.";
+                    case ClusterStep.Restart _ -> Sentence.of("%s starts again, with what is on its disk.", name);
+                    case ClusterStep.ReplaceDisk _ -> Sentence.of("%s starts again with an empty disk.", name);
                     case ClusterStep.Append _ -> append();
-                    case ClusterStep.Read _ -> "A client asks " + name + " for the log's length.";
+                    case ClusterStep.Read _ -> Sentence.of("A client asks %s for the log's length.", name);
                     case ClusterStep.TakeSnapshot _ -> snapshot();
-                    case ClusterStep.AddVoter add -> order("give " + add.voter() + " a vote");
+                    case ClusterStep.AddVoter add -> order(Sentence.of("add the voter %s", add.voter()));
                     case ClusterStep.RemoveVoter remove ->
-                            order("remove the voter " + remove.voter());
+                            order(Sentence.of("remove the voter %s", remove.voter()));
                     case ClusterStep.Transfer transfer ->
-                            order("hand leadership over to " + transfer.target());
+                            order(Sentence.of("hand leadership over to %s", transfer.target()));
                 });
         addChanges(sentences);
         return sentences;
@@ -45,86 +47,83 @@ final class Narrator {
 
     private String wake() {
         if (move.activity().isPresent() && move.sent.isEmpty() && after.term() == before.term()) {
-            return name + " gets ticks, and sends nothing.";
+            return Sentence.of("%s gets ticks, and sends nothing.", name);
         }
         if (before.leads() && after.term() == before.term()) {
             return after.leads()
-                    ? name + " sends heartbeats."
-                    : name + " gets no responses from a majority.";
+                    ? Sentence.of("%s sends %s.", name, load())
+                    : Sentence.of("%s gets no responses from a majority.", name);
         }
         return switch (after.role()) {
             case PRE_CANDIDATE ->
-                    name + " hears no leader. It asks whether it would win an election.";
+                    Sentence.of("%s hears no leader. It asks whether it would win an election.", name);
             case CANDIDATE, LEADER ->
-                    "%s hears no leader. It starts an election in term %s and votes for itself."
-                            .formatted(name, after.term());
+                    Sentence.of("%s hears no leader. It starts an election in term %s and votes for itself.", name, after.term());
             case FOLLOWER ->
-                    name
-                            + " hears no leader."
+                    Sentence.of("%s hears no leader.", name)
                             + (move.sent.isEmpty() ? " It starts no election." : "");
         };
     }
 
-    private String crash() {
+    private String load() {
+if (!move.sent(InstallSnapshot.class).isEmpty()) {
+return "its snapshot";
+}
+return move.sent(AppendEntries.class).stream().allMatch(one -> one.entries().isEmpty()) ? "heartbeats" : "entries";
+}
+
+private String crash() {
         return after.lastIndex() < before.lastIndex()
-                ? "%s crashes. Its log from index %s on was not on its disk and is lost."
-                        .formatted(name, after.lastIndex() + 1)
-                : name + " crashes.";
+                ? Sentence.of("%s crashes. Its log from index %s on was not on its disk and is lost.", name, after.lastIndex() + 1)
+                : Sentence.of("%s crashes.", name);
     }
 
     private String append() {
         if (after.lastIndex() == before.lastIndex()) {
-            return "A client asks %s to append a value. %s rejects the request."
-                    .formatted(name, name);
+            return Sentence.of("A client asks %s to append a value. %s rejects the request.", name, name);
         }
         LogEntry last = after.entries().getLast();
-        return "A client asks %s to append %s. It gets index %s."
-                .formatted(name, ServerView.word(last), last.index());
+        return Sentence.of("A client asks %s to append %s. It gets index %s.", name, ServerView.word(last), last.index());
     }
 
     private String snapshot() {
         if (after.discarded() == before.discarded()
                 && move.activity().isPresent()
                 && before.commitIndex() > before.discarded()) {
-            return "%s is told to compact its log up to index %s."
-                    .formatted(name, before.commitIndex());
+            return Sentence.of("%s is told to compact its log up to index %s.", name, before.commitIndex());
         }
         return after.discarded() > before.discarded()
-                ? "%s replaces its log up to index %s by a snapshot."
-                        .formatted(name, after.discarded())
-                : name + " has nothing new to take a snapshot of.";
+                ? Sentence.of("%s replaces its log up to index %s by a snapshot.", name, after.discarded())
+                : Sentence.of("%s has nothing new to take a snapshot of.", name);
     }
 
     private String order(String what) {
-        String told = "An operator tells %s to %s.".formatted(name, what);
+        String told = Sentence.of("An operator tells %s to %s.", name, what);
         return before.leads() ? told : told + " It is not the leader, and rejects the request.";
     }
 
     private void addChanges(List<String> sentences) {
         if (before.isUp() && !after.voters().isEmpty() && !after.voters().equals(before.voters())) {
-            sentences.add("Its voters are now %s.".formatted(after.voters()));
+            sentences.add(Sentence.of("Its voters are now %s.", after.voters()));
         }
         boolean isFair = move.breach().isEmpty();
         if (after.leads() && (!before.leads() || after.term() > before.term())) {
             sentences.add(
-                    "%s%s leads term %s."
-                            .formatted(isFair ? "That is a majority: " : "", name, after.term()));
+                    Sentence.of("%s%s leads term %s.", isFair ? "That is a majority: " : "", name, after.term()));
             if (after.lastIndex() > before.lastIndex()) {
-                sentences.add("It appends a blank at index %s.".formatted(after.lastIndex()));
+                sentences.add(Sentence.of("It appends a blank at index %s.", after.lastIndex()));
             }
         }
         if (before.leads() && after.isUp() && !after.leads()) {
-            sentences.add(name + " steps down.");
+            sentences.add(Sentence.of("%s steps down.", name));
         }
         if (after.isUp() && after.commitIndex() > before.commitIndex()) {
             sentences.add(
                     !isFair
-                            ? "%s commits index %s.".formatted(name, after.commitIndex())
+                            ? Sentence.of("%s commits index %s.", name, after.commitIndex())
                             : after.leads()
-                                    ? "A majority has index %s, so it is committed."
-                                            .formatted(after.commitIndex())
-                                    : "%s learns that index %s is committed."
-                                            .formatted(name, after.commitIndex()));
+                                    ? Sentence.of("A majority has index %s, so it is committed.", after.commitIndex())
+                                    : Sentence.of("%s learns that index %s is committed.", name, after.commitIndex()));
         }
     }
 }

@@ -282,7 +282,7 @@ final class Race {
         }
         throw new PropertyViolation(
                 RaftProperty.RECOVERY,
-                "a and b split the vote %s times in a row, because their timeouts are equal each time. Draw a new random timeout for each election."
+                "`a` and `b` split the vote %s times in a row, because their timeouts are equal each time. Draw a new random timeout for each election."
                         .formatted(TIES));
     }
 }

@@ -63,8 +63,7 @@ final class SafetyProperties {
             if (first != null && !first.equals(here)) {
                 throw new PropertyViolation(
                         RaftProperty.LOG_MATCHING,
-                        "%s has %s at index %s after an entry of term %s; another log has %s there, after one of term %s."
-                                .formatted(
+                        Sentence.of("%s has %s at index %s after an entry of term %s; another log has %s there, after one of term %s.", 
                                         raft.id(),
                                         ServerView.describe(entry),
                                         entry.index(),
@@ -85,8 +84,7 @@ final class SafetyProperties {
                 || (!changed.isEmpty() && changed.getFirst().index() <= before.lastIndex())) {
             throw new PropertyViolation(
                     RaftProperty.LEADER_APPEND_ONLY,
-                    "%s leads term %s and changes entries that it had already."
-                            .formatted(raft.id(), term));
+                    Sentence.of("%s leads term %s and changes entries that it had already.", raft.id(), term));
         }
     }
 
@@ -96,8 +94,7 @@ final class SafetyProperties {
         if (other != null) {
             throw new PropertyViolation(
                     RaftProperty.ELECTION_SAFETY,
-                    "%s wins the election of term %s, which %s has won before."
-                            .formatted(raft.id(), term, other));
+                    Sentence.of("%s wins the election of term %s, which %s has won before.", raft.id(), term, other));
         }
         int last = committed.size() - 1;
         while (last >= 0 && committed.get(last).inTerm() >= term) {
@@ -107,8 +104,7 @@ final class SafetyProperties {
             LogEntry missing = committed.get(last).entry();
             throw new PropertyViolation(
                     RaftProperty.LEADER_COMPLETENESS,
-                    "%s leads term %s without %s at index %s, which was committed in term %s."
-                            .formatted(
+                    Sentence.of("%s leads term %s without %s at index %s, which was committed in term %s.", 
                                     raft.id(),
                                     term,
                                     ServerView.describe(missing),

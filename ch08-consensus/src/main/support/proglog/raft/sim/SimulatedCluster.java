@@ -95,7 +95,7 @@ final class SimulatedCluster {
         } catch (RuntimeException e) {
             throw new PropertyViolation(
                     RaftProperty.NO_FAILURE,
-                    "%s fails%s: %s.".formatted(server.name(), place(e), e));
+                    Sentence.of("%s fails%s: %s.", server.name(), place(e), e));
         }
     }
 
@@ -104,7 +104,7 @@ final class SimulatedCluster {
         return Arrays.stream(failure.getStackTrace())
                 .filter(frame -> frame.getClassName().matches(RAFT))
                 .findFirst()
-                .map(frame -> " in %s:%s".formatted(frame.getFileName(), frame.getLineNumber()))
+                .map(frame -> Sentence.of(" in %s:%s", frame.getFileName(), frame.getLineNumber()))
                 .orElse("");
     }
 

@@ -50,35 +50,31 @@ final class Waits {
                 others(leader)
                         .filter(one -> acknowledged(leader, one) < leader.lastIndex())
                         .toList();
-        String leads = "%s leads term %s".formatted(leader.name(), leader.term());
+        String leads = Sentence.of("%s leads term %s", leader.name(), leader.term());
         String head;
         if (!mustCommit) {
             head = leads + ".";
         } else if (leader.commitIndex() == leader.lastIndex()) {
-            head = "%s, and has committed its whole log.".formatted(leads);
+            head = Sentence.of("%s, and has committed its whole log.", leads);
         } else if (2 * behind.size() < leader.voters().size()) {
             head =
-                    "%s, and waits for no one: a majority has acknowledged index %s. Yet it has committed only up to index %s."
-                            .formatted(leads, leader.lastIndex(), leader.commitIndex());
+                    Sentence.of("%s, and waits for no one: a majority has acknowledged index %s. Yet it has committed only up to index %s.", leads, leader.lastIndex(), leader.commitIndex());
         } else {
             head =
-                    "%s, and waits for a majority to commit index %s."
-                            .formatted(leads, leader.lastIndex());
+                    Sentence.of("%s, and waits for a majority to commit index %s.", leads, leader.lastIndex());
         }
         return Stream.concat(Stream.of(head), behind.stream().map(one -> lag(leader, one)));
     }
 
     private String lag(ServerView leader, String follower) {
         long acknowledged = acknowledged(leader, follower);
-        return "%s waits for %s to acknowledge index %s. %s"
-                .formatted(
+        return Sentence.of("%s waits for %s to acknowledge index %s. %s", 
                         leader.name(),
                         follower,
                         acknowledged + 1,
                         last(leader.name(), follower, leader.term(), AppendEntries.Reply.class)
                                 .map(reply ->
-                                        "The last reply %s, with matchIndex %s."
-                                                .formatted(
+                                        Sentence.of("The last reply %s, with matchIndex %s.", 
                                                         reply.success() ? "accepts" : "rejects",
                                                         reply.matchIndex()))
                                 .orElse("No reply to an AppendEntries has come."));
@@ -94,17 +90,15 @@ final class Waits {
 
     private String candidate(ServerView candidate) {
         List<String> missing = others(candidate).filter(one -> !hasVoted(one, candidate)).toList();
-        String runs = "%s is a candidate in term %s".formatted(candidate.name(), candidate.term());
+        String runs = Sentence.of("%s is a candidate in term %s", candidate.name(), candidate.term());
         if (candidate.role() == RaftRole.PRE_CANDIDATE) {
-            return "%s hears no leader, and waits for the pre-votes of a majority of %s."
-                    .formatted(candidate.name(), candidate.voters());
+            return Sentence.of("%s hears no leader, and waits for the pre-votes of a majority of %s.", candidate.name(), candidate.voters());
         }
         if (2 * missing.size() < candidate.voters().size()) {
             return runs + ", and waits for no one: it has the votes of a majority.";
         }
         List<String> reasons = missing.stream().map(one -> reason(one, candidate)).toList();
-        return "%s, and waits for the vote of %s."
-                .formatted(runs, String.join(", or of ", reasons));
+        return Sentence.of("%s, and waits for the vote of %s.", runs, String.join(", or of ", reasons));
     }
 
     private boolean hasVoted(String voter, ServerView candidate) {
@@ -116,15 +110,14 @@ final class Waits {
         ServerView voter = servers.get(name);
         if (voter == null
                 || last(name, candidate.name(), candidate.term(), RequestVote.class).isEmpty()) {
-            return name + ", which has no request";
+            return Sentence.of("%s, which has no request", name);
         }
         if (voter.term() != candidate.term()) {
-            return "%s, which is in term %s".formatted(name, voter.term());
+            return Sentence.of("%s, which is in term %s", name, voter.term());
         }
         return voter.votedFor().isEmpty()
-                ? name + ", which has voted for no one"
-                : "%s, which has voted for %s"
-                        .formatted(
+                ? Sentence.of("%s, which has voted for no one", name)
+                : Sentence.of("%s, which has voted for %s", 
                                 name, voter.votedFor().equals(name) ? "itself" : voter.votedFor());
     }
 
@@ -138,12 +131,9 @@ final class Waits {
             return Optional.empty();
         }
         return Optional.of(
-                follower.name()
-                        + " "
-                        + leader.map(one -> follows(follower, one))
+                Sentence.of("%s ", follower.name()) + leader.map(one -> follows(follower, one))
                                 .orElse(
-                                        "waits for a leader of term %s."
-                                                .formatted(follower.term())));
+                                        Sentence.of("waits for a leader of term %s.", follower.term())));
     }
 
     private String follows(ServerView follower, ServerView leader) {
@@ -151,35 +141,31 @@ final class Waits {
                 last(follower.name(), leader.name(), leader.term(), Message.Request.class);
         long same = follower.sameAs(leader);
         if (last.isEmpty()) {
-            return "waits to hear from %s, the leader.".formatted(leader.name());
+            return Sentence.of("waits to hear from %s, the leader.", leader.name());
         }
         if (same < leader.lastIndex()) {
-            return "waits for the entry at index %s. The last request from %s has %s."
-                    .formatted(same + 1, leader.name(), content(last.get()));
+            return Sentence.of("waits for the entry at index %s. The last request from %s has %s.", same + 1, leader.name(), content(last.get()));
         }
         if (!mustCommit) {
-            return "has all entries of %s.".formatted(leader.name());
+            return Sentence.of("has all entries of %s.", leader.name());
         }
         if (follower.commitIndex() == leader.lastIndex()) {
-            return "has applied all entries of %s.".formatted(leader.name());
+            return Sentence.of("has applied all entries of %s.", leader.name());
         }
         return last.get() instanceof AppendEntries request
                         && request.leaderCommit() > follower.commitIndex()
-                ? "has applied only up to index %s. The last request from %s has %s, and leaderCommit %s."
-                        .formatted(
+                ? Sentence.of("has applied only up to index %s. The last request from %s has %s, and leaderCommit %s.", 
                                 follower.commitIndex(),
                                 leader.name(),
                                 content(request),
                                 request.leaderCommit())
-                : "has all entries, and waits for a commit index above %s from %s."
-                        .formatted(follower.commitIndex(), leader.name());
+                : Sentence.of("has all entries, and waits for a commit index above %s from %s.", follower.commitIndex(), leader.name());
     }
 
     private static String content(Message.Request last) {
         return switch (last) {
             case AppendEntries request ->
-                    "%s after index %s of term %s"
-                            .formatted(
+                    Sentence.of("%s after index %s of term %s", 
                                     switch (request.entries().size()) {
                                         case 0 -> "no entries";
                                         case 1 -> "one entry";
@@ -188,8 +174,7 @@ final class Waits {
                                     request.prevLogIndex(),
                                     request.prevLogTerm());
             case InstallSnapshot request ->
-                    "the bytes from %s on of a snapshot up to index %s"
-                            .formatted(request.offset(), request.lastIncludedIndex());
+                    Sentence.of("the bytes from %s on of a snapshot up to index %s", request.offset(), request.lastIncludedIndex());
             default -> "no entries";
         };
     }

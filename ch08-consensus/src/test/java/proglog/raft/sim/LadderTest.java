@@ -38,6 +38,6 @@ final class LadderTest {
     }
 
     private static List<String> numbered(String drawing) {
-        return drawing.lines().filter(line -> line.matches(".*│.* \\d+  \\p{Alpha}.*")).toList();
+        return drawing.lines().filter(line -> line.matches(".*│.* \\d+  [`\\p{Alpha}].*")).toList();
     }
 }

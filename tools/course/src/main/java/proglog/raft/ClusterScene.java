@@ -55,7 +55,7 @@ final class ClusterScene {
         propose(leader, "green");
         long index = leader.commitIndex();
         leader.compact(leader.snapshot(index, Bytes.utf8("the state after red and after green")));
-        tell("%s replaces its log up to index %s by a snapshot".formatted(leader.id(), index));
+        tell("`%s` replaces its log up to index %s by a snapshot".formatted(leader.id(), index));
         reconnect();
         pass(500);
         propose(leader, "blue");
@@ -70,18 +70,18 @@ final class ClusterScene {
     }
 
     private void propose(Raft server, String value) {
-        tell("a client asks %s to append %s".formatted(server.id(), value));
+        tell("a client asks `%s` to append %s".formatted(server.id(), value));
         server.propose(Bytes.utf8(value));
         pass(100);
     }
 
     private void cutOff(Raft server) {
         cutOff = server.id();
-        tell("the network cuts %s off".formatted(cutOff));
+        tell("the network cuts `%s` off".formatted(cutOff));
     }
 
     private void reconnect() {
-        tell("the network connects %s again".formatted(cutOff));
+        tell("the network connects `%s` again".formatted(cutOff));
         cutOff = "";
     }
 
@@ -102,7 +102,7 @@ final class ClusterScene {
 
     private void deliver(Message message, Raft server) {
         if (message instanceof InstallSnapshot part) {
-            tell("%s gets the part \"%s\"".formatted(server.id(), part.data().toUtf8()));
+            tell("`%s` gets the part \"%s\"".formatted(server.id(), part.data().toUtf8()));
         }
         server.receive(message);
     }
@@ -118,18 +118,18 @@ final class ClusterScene {
         output.snapshot()
                 .ifPresent(snapshot ->
                         tell(
-                                "%s installs \"%s\""
+                                "`%s` installs \"%s\""
                                         .formatted(server.id(), snapshot.data().toUtf8())));
         for (LogEntry entry : output.committed()) {
             if (entry.content() instanceof LogEntry.Command command) {
-                tell("%s applies %s".formatted(server.id(), command.bytes().toUtf8()));
+                tell("`%s` applies %s".formatted(server.id(), command.bytes().toUtf8()));
             }
         }
     }
 
     private static String standing(Raft server) {
         String role = server.role().toString().toLowerCase(Locale.ROOT);
-        return "%s is a %s in term %s".formatted(server.id(), role, server.currentTerm());
+        return "`%s` is a %s in term %s".formatted(server.id(), role, server.currentTerm());
     }
 
     private void tell(String what) {

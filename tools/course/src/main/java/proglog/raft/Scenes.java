@@ -35,7 +35,7 @@ public final class Scenes {
 
     private void vote() {
         ServerState b = server("b", 3, 1, 1, 2);
-        lines.add("b is in term 3. The terms in its log: " + terms(b));
+        lines.add("`b` is in term 3. The terms in its log: " + terms(b));
         for (RequestVote request :
                 List.of(
                         new RequestVote(2, "c", 3, 2),
@@ -45,7 +45,7 @@ public final class Scenes {
                         new RequestVote(3, "a", 3, 2))) {
             new Follower(b).answer(request);
             lines.add(
-                    "%s asks in term %s; its log ends at index %s with term %s. b says %s."
+                    "`%s` asks in term %s; its log ends at index %s with term %s. `b` says %s."
                             .formatted(
                                     request.candidateId(),
                                     request.term(),
@@ -58,10 +58,10 @@ public final class Scenes {
     private void elect() {
         ServerState a = server("a", 2, 1, 2);
         Candidate candidate = new Candidate(a);
-        lines.add("The terms in the logs: a has 1 2, b has 1 2 2, and c has 1.");
+        lines.add("The terms in the logs: `a` has 1 2, `b` has 1 2 2, and `c` has 1.");
         candidate.startElection();
         lines.add(
-                "a hears no leader, and starts an election in term %s.".formatted(a.currentTerm()));
+                "`a` hears no leader, and starts an election in term %s.".formatted(a.currentTerm()));
         for (OutgoingMessage sent : sentBy(a)) {
             Message reply = sent.message();
             if (reply instanceof RequestVote request) {
@@ -71,25 +71,25 @@ public final class Scenes {
                 reply = answer(voter, RequestVote.Reply.class);
             }
             if (reply instanceof RequestVote.Reply vote) {
-                String outcome = candidate.hasWon(vote) ? "a has won" : "a has not won yet";
-                lines.add("%s says %s: %s.".formatted(vote.from(), word(vote), outcome));
+                String outcome = candidate.hasWon(vote) ? "`a` has won" : "`a` has not won yet";
+                lines.add("`%s` says %s: %s.".formatted(vote.from(), word(vote), outcome));
             }
         }
     }
 
     private void accept() {
         ServerState b = server("b", 3, 1, 2, 2);
-        lines.add("a leads term 3. The terms in b's log: " + terms(b));
+        lines.add("`a` leads term 3. The terms in `b`'s log: " + terms(b));
         var first = new AppendEntries(3, "a", 1, 1, entries(2, 3), 1, 1);
-        accept(b, "a sends index 2, of term 3", first);
+        accept(b, "`a` sends index 2, of term 3", first);
         accept(
                 b,
-                "a sends indexes 3 and 4",
+                "`a` sends indexes 3 and 4",
                 new AppendEntries(3, "a", 2, 3, entries(3, 3, 3), 2, 2));
         accept(b, "the first message comes again", first);
         accept(
                 b,
-                "c, which led term 2, sends index 2",
+                "`c`, which led term 2, sends index 2",
                 new AppendEntries(2, "c", 1, 1, entries(2, 2), 1, 1));
     }
 
@@ -97,15 +97,15 @@ public final class Scenes {
         new Follower(b).accept(request);
         String answer = answer(b, AppendEntries.Reply.class).success() ? "accepts" : "refuses";
         lines.add(
-                "%s: b %s. Its log: %s, committed up to index %s."
+                "%s: `b` %s. Its log: %s, committed up to index %s."
                         .formatted(what, answer, terms(b), b.commitIndex()));
     }
 
     private void mend() {
         ServerState a = server("a", 6, 1, 1, 1, 4, 4, 5, 5, 6, 6, 6);
         ServerState b = server("b", 6, 1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3);
-        lines.add("The terms in the log of the leader a: " + terms(a));
-        lines.add("The terms in the log of b:            " + terms(b));
+        lines.add("The terms in the log of the leader `a`: " + terms(a));
+        lines.add("The terms in the log of `b`:            " + terms(b));
         Leader leader = new Leader(a);
         leader.addFollower("b");
         leader.sendHeartbeats();
@@ -114,7 +114,7 @@ public final class Scenes {
             new Follower(b).accept(request);
             AppendEntries.Reply reply = answer(b, AppendEntries.Reply.class);
             lines.add(
-                    "a sends what follows index %s. b %s up to index %s."
+                    "`a` sends what follows index %s. `b` %s up to index %s."
                             .formatted(
                                     request.prevLogIndex(),
                                     reply.success()
@@ -124,7 +124,7 @@ public final class Scenes {
             receiveWithoutCommitting(leader, reply);
             leader.replicate();
         }
-        lines.add("The terms in the log of b:            " + terms(b));
+        lines.add("The terms in the log of `b`:            " + terms(b));
     }
 
     // Committing is the stage after this one.
@@ -143,7 +143,7 @@ public final class Scenes {
         ServerState a = server("a", 4, 1, 2);
         Leader leader = new Leader(a);
         leader.startTerm();
-        lines.add("a wins term 4, and appends a blank entry. The terms in its log: " + terms(a));
+        lines.add("`a` wins term 4, and appends a blank entry. The terms in its log: " + terms(a));
         for (AppendEntries.Reply reply :
                 List.of(
                         answer(a, AppendEntries.Reply.class),
@@ -152,7 +152,7 @@ public final class Scenes {
                         new AppendEntries.Reply(4, "b", true, 3, 3))) {
             leader.receive(reply);
             lines.add(
-                    "%s has stored up to index %s. The commit index is %s."
+                    "`%s` has stored up to index %s. The commit index is %s."
                             .formatted(reply.from(), reply.matchIndex(), a.commitIndex()));
         }
     }
@@ -195,7 +195,7 @@ public final class Scenes {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "%s sends no %s; ./learn check 8 says more"
+                                "`%s` sends no %s; ./learn check 8 says more"
                                         .formatted(server.id(), type.getCanonicalName())));
     }
 

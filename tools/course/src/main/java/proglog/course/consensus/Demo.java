@@ -133,7 +133,7 @@ public record Demo(
         Log log = new ListLog();
         apply(machine.apply(log), batches.subList(0, 2), log, lines);
 
-        lines.add("a starts again, and Raft applies all commands from the beginning.");
+        lines.add("`a` starts again, and Raft applies all commands from the beginning.");
         StateMachine<Long> restarted = machine.apply(log);
         apply(restarted, batches, log, lines);
 
@@ -142,7 +142,7 @@ public record Demo(
         Log other = new ListLog();
         machine.apply(other).restore(new ByteArrayInputStream(snapshot.toByteArray()));
         lines.add(
-                "b restores a's snapshot of %s bytes. Its log: %s"
+                "`b` restores `a`'s snapshot of %s bytes. Its log: %s"
                         .formatted(snapshot.size(), Values.in(other)));
         return lines;
     }
@@ -155,7 +155,7 @@ public record Demo(
             Bytes bytes = command.apply(Values.of(batch.toArray(String[]::new)));
             long first = target.apply(index++, bytes);
             lines.add(
-                    "a applies %s: offset %s. Its log: %s".formatted(batch, first, Values.in(log)));
+                    "`a` applies %s: offset %s. Its log: %s".formatted(batch, first, Values.in(log)));
         }
     }
 

@@ -62,11 +62,11 @@ final class LocalCluster implements AutoCloseable {
         for (ClusterNode node : founders) {
             open(node);
         }
-        tell("a, b and c start, on the engine %s.".formatted(design.engine()));
+        tell("`a`, `b` and `c` start, on the engine %s.".formatted(design.engine()));
     }
 
     void restart(String name) throws IOException {
-        tell("%s starts again.".formatted(name));
+        tell("`%s` starts again.".formatted(name));
         open(founders.stream().filter(node -> node.name().equals(name)).findAny().orElseThrow());
     }
 
@@ -88,7 +88,7 @@ final class LocalCluster implements AutoCloseable {
 
     /// Stops a node, which does not hand its leadership over to another.
     void stop(String name) throws IOException {
-        tell("%s is stopped.".formatted(name));
+        tell("`%s` is stopped.".formatted(name));
         Node node = running.remove(name);
         if (node != null) {
             close(node);
@@ -97,7 +97,7 @@ final class LocalCluster implements AutoCloseable {
 
     /// The node runs on, and neither reaches nor hears another until it is restarted.
     void cutOff(String name) {
-        tell("%s is cut off from the others.".formatted(name));
+        tell("`%s` is cut off from the others.".formatted(name));
         node(name).cable().cut();
     }
 
@@ -130,7 +130,7 @@ final class LocalCluster implements AutoCloseable {
 
     String awaitLeader() throws IOException {
         String name = await("No node has become the leader.", this::leader);
-        tell("%s leads term %s.".formatted(name, node(name).raft().leadership().term()));
+        tell("`%s` leads term %s.".formatted(name, node(name).raft().leadership().term()));
         return name;
     }
 
@@ -154,7 +154,7 @@ final class LocalCluster implements AutoCloseable {
                     try {
                         long first = node(leader.get()).log().append(Values.of(values));
                         tell(
-                                "%s appends %s at offset %s."
+                                "`%s` appends %s at offset %s."
                                         .formatted(leader.get(), List.of(values), first));
                         return Optional.of(first);
                     } catch (LogUnavailableException | OutcomeUnknownException _) {
@@ -181,7 +181,7 @@ final class LocalCluster implements AutoCloseable {
                                     .filter(first -> first.size() >= count)
                                     .filter(first -> logs.stream().allMatch(first::equals));
                         });
-        tell("%s read %s.".formatted(String.join(", ", running.keySet()), same));
+        tell("`%s` read %s.".formatted(String.join("`, `", running.keySet()), same));
         return same;
     }
 
@@ -198,7 +198,7 @@ final class LocalCluster implements AutoCloseable {
         for (String name : running.keySet()) {
             Node node = node(name);
             tell(
-                    "%s reads %s; %s."
+                    "`%s` reads %s; %s."
                             .formatted(
                                     name,
                                     Values.shown(Values.in(node.local())),
@@ -210,7 +210,7 @@ final class LocalCluster implements AutoCloseable {
     private void requireWell(String name, Node node) {
         if (node.raft().failure().isDone()) {
             throw new Story(
-                    "%s has stopped: %s".formatted(name, node.raft().failure().join()),
+                    "`%s` has stopped: %s".formatted(name, node.raft().failure().join()),
                     steps,
                     "An exception from Raft or from the state machine stops a node. Are the stages"
                             + " before this one green? ./learn check 8");

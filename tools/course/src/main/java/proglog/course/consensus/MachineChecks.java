@@ -89,9 +89,9 @@ public abstract class MachineChecks {
         Node a = new Node("a");
         Bytes command = command(Values.of("red"));
         a.log.fill();
-        steps.add("The disk of a is full: its log throws an IOException.");
+        steps.add("The disk of `a` is full: its log throws an IOException.");
         try {
-            steps.add("a applies [red], and returns %s.".formatted(a.machine.apply(1, command)));
+            steps.add("`a` applies [red], and returns %s.".formatted(a.machine.apply(1, command)));
         } catch (RuntimeException _) {
             return;
         }
@@ -201,7 +201,7 @@ public abstract class MachineChecks {
         a.machine.snapshot(snapshot);
         Node b = new Node("b");
         b.log.fill();
-        steps.add("The disk of b is full, and b restores a snapshot of a.");
+        steps.add("The disk of `b` is full, and `b` restores a snapshot of `a`.");
         try {
             b.machine.restore(new ByteArrayInputStream(snapshot.toByteArray()));
         } catch (IOException | RuntimeException _) {
@@ -226,7 +226,7 @@ public abstract class MachineChecks {
             this.machine = machine(log);
             if (stored.length > 0) {
                 steps.add(
-                        "%s starts again. Its log has %s."
+                        "`%s` starts again. Its log has %s."
                                 .formatted(name, Values.shown(List.of(stored))));
             }
         }
@@ -241,7 +241,7 @@ public abstract class MachineChecks {
                         List.of(),
                         "Raft keeps the other bytes for itself. A count that is an int will do.");
             }
-            steps.add("%s applies the command for %s, at index %s.".formatted(name, shown, index));
+            steps.add("`%s` applies the command for %s, at index %s.".formatted(name, shown, index));
             Long first;
             try {
                 first = machine.apply(index, Bytes.wrap(command.toByteArray()));
@@ -258,7 +258,7 @@ public abstract class MachineChecks {
         }
 
         Node restore(Node other) {
-            steps.add("%s takes a snapshot, and %s restores it.".formatted(other.name, name));
+            steps.add("`%s` takes a snapshot, and `%s` restores it.".formatted(other.name, name));
             var snapshot = new ByteArrayOutputStream();
             try {
                 other.machine.snapshot(snapshot);
@@ -277,7 +277,7 @@ public abstract class MachineChecks {
             List<String> found = Values.in(log);
             if (!found.equals(List.of(values))) {
                 throw new Story(
-                        "The log of %s has %s, and should have %s%s."
+                        "The log of `%s` has %s, and should have %s%s."
                                 .formatted(
                                         name,
                                         Values.shown(found),

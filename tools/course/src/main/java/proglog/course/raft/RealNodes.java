@@ -70,7 +70,7 @@ final class RealNodes {
         steps.add(what);
         if (!Deadline.after(LIMIT).poll(POLL, () -> succeeds(call))) {
             nodes.forEach(
-                    (name, node) -> steps.add("in the end, " + name + " " + waits(node.stats())));
+                    (name, node) -> steps.add("in the end, `" + name + "` " + waits(node.stats())));
             throw story(
                     "On real nodes, the last step does not end within %s s."
                             .formatted(LIMIT.toSeconds()),

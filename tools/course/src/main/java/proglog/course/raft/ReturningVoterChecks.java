@@ -65,12 +65,12 @@ public abstract class ReturningVoterChecks extends RaftChecks {
                                 new Commands(new ArrayList<>()))) {
             List<Consensus<Long>> two = List.of(a, b);
             real.step(
-                    "a founds the cluster, and commits red", () -> propose(two, Bytes.utf8("red")));
-            real.step("b becomes a voter", () -> leader(two).addVoter(nodes.get(1)));
-            real.step("the leader hands over to b", () -> leader(two).transferLeadership("b"));
+                    "`a` founds the cluster, and commits red", () -> propose(two, Bytes.utf8("red")));
+            real.step("`b` becomes a voter", () -> leader(two).addVoter(nodes.get(1)));
+            real.step("the leader hands over to `b`", () -> leader(two).transferLeadership("b"));
             real.step("the new leader commits blue", () -> propose(two, Bytes.utf8("blue")));
             joinAndStop(real, two, nodes.get(2));
-            real.step("c loses its disk, and is removed", () -> leader(two).removeVoter("c"));
+            real.step("`c` loses its disk, and is removed", () -> leader(two).removeVoter("c"));
             joinAndStop(real, two, nodes.get(2));
         }
     }
@@ -80,10 +80,10 @@ public abstract class ReturningVoterChecks extends RaftChecks {
         List<String> applied = new CopyOnWriteArrayList<>();
         try (var c = real.start(real.newNode(self, List.of()), new Commands(applied))) {
             List<Consensus<Long>> all = List.of(others.get(0), others.get(1), c);
-            real.step("c becomes a voter, with an empty log", () -> leader(all).addVoter(self));
-            real.step("c waits at a barrier", c::barrier);
+            real.step("`c` becomes a voter, with an empty log", () -> leader(all).addVoter(self));
+            real.step("`c` waits at a barrier", c::barrier);
             if (!applied.stream().distinct().toList().equals(List.of("red", "blue"))) {
-                throw real.story("c has applied " + applied + ".", "Apply every entry, in order.");
+                throw real.story("`c` has applied " + applied + ".", "Apply every entry, in order.");
             }
         }
     }

@@ -91,13 +91,13 @@ public abstract class SendSnapshotChecks extends RaftChecks {
         try (var b = real.start(real.newNode(nodes.get(1), List.of()), joined)) {
             try (var a = real.start(founder, first)) {
                 fill(real, a);
-                real.step("b becomes a voter, with an empty log", () -> a.addVoter(nodes.get(1)));
-                real.step("b waits at a barrier", b::barrier);
+                real.step("`b` becomes a voter, with an empty log", () -> a.addVoter(nodes.get(1)));
+                real.step("`b` waits at a barrier", b::barrier);
                 requireFromSnapshot(real, "b", joined, first.count().get());
             }
             Counter restarted = new Counter();
             try (var a = real.start(founder, restarted)) {
-                real.step("a restarts, and waits at a barrier", a::barrier);
+                real.step("`a` restarts, and waits at a barrier", a::barrier);
                 requireFromSnapshot(real, "a", restarted, first.count().get());
             }
         }
@@ -105,13 +105,13 @@ public abstract class SendSnapshotChecks extends RaftChecks {
 
     private static void fill(RealNodes real, Consensus<Long> a) {
         for (int round = 0; round < ROUNDS; round++) {
-            real.step("a commits %s commands".formatted(COMMANDS), () -> proposeMany(a));
-            real.step("a takes a snapshot of 5 MiB", a::snapshot);
+            real.step("`a` commits %s commands".formatted(COMMANDS), () -> proposeMany(a));
+            real.step("`a` takes a snapshot of 5 MiB", a::snapshot);
         }
         ConsensusStats log = a.stats();
         if (log.lastIndex() - log.firstIndex() > 2L * COMMANDS) {
             throw real.story(
-                    "The disk of a still has the indexes %s to %s."
+                    "The disk of `a` still has the indexes %s to %s."
                             .formatted(log.firstIndex(), log.lastIndex()),
                     "Does the server apply every committed entry?");
         }
@@ -129,7 +129,7 @@ public abstract class SendSnapshotChecks extends RaftChecks {
             RealNodes real, String name, Counter machine, long commands) {
         if (machine.restored().get() == 0 || machine.count().get() != commands) {
             throw real.story(
-                    "%s has %s of %s commands, and %s of them from a snapshot."
+                    "`%s` has %s of %s commands, and %s of them from a snapshot."
                             .formatted(name, machine.count(), commands, machine.restored()),
                     ADVICE);
         }

@@ -69,8 +69,8 @@ public abstract class SnapshotChecks extends RaftChecks {
                     "%s discarded entries are still in memory, so a node would run out of it."
                             .formatted(reachable(commands)),
                     List.of(
-                            "a is the only voter, and gets %s commands".formatted(ENTRIES),
-                            "a compacts its log up to index " + raft.commitIndex(),
+                            "`a` is the only voter, and gets %s commands".formatted(ENTRIES),
+                            "`a` compacts its log up to index " + raft.commitIndex(),
                             "the garbage collector runs"),
                     "What still refers to them? A subList is a view, which keeps the whole list.");
         }
