@@ -41,7 +41,11 @@ sealed interface ClusterStep {
     /// A client asks the server how long the log is.
     record Read(String server) implements ClusterStep {}
 
-    /// The server replaces its log by a snapshot.
+    /// The host stores a snapshot of the state machine, and does not tell the server yet.
+record SaveState(String server) implements ClusterStep {}
+
+/// The server replaces its log by a snapshot: by the one that the host has stored earlier, if
+/// it has not been told of that.
     record TakeSnapshot(String server) implements ClusterStep {}
 
     /// An operator asks the server to give another one a vote.

@@ -18,15 +18,15 @@ enum Milestone {
     LOG_REPAIR,
     /// A leader commits the entries of earlier terms only with one of its own.
     OLD_ENTRIES,
-    /// Servers crash.
+    /// Servers crash, leadership is handed over, and clients read.
     CRASHES,
-    /// Voters come and go, leadership is handed over, and clients read.
+    /// Voters come and go.
     MEMBERSHIP,
-    /// A removed voter returns with an empty disk.
+    /// Late replies arrive from a voter that has returned. No later milestone has them.
     RETURNING_VOTER,
     /// Servers take snapshots, and no follower needs a discarded entry.
     SNAPSHOTS,
-    /// Leaders send their snapshots.
+    /// Leaders send their snapshots, also to a removed voter that returns with an empty disk.
     SEND_SNAPSHOTS;
 
     boolean includes(Milestone other) {
@@ -57,8 +57,7 @@ enum Milestone {
             case CUT_OFF, SPLIT, CONNECT -> true;
             case WAKE, CUT_OFF_AND_WAKE, CUT_OFF_AND_SLOW_DOWN, CUT_OFF_AND_PAUSE ->
                     !keepsTheFirstLeader();
-            case CRASH -> includes(CRASHES);
-            case TRANSFER -> includes(MEMBERSHIP);
+            case CRASH, TRANSFER -> includes(CRASHES);
             case SNAPSHOT -> includes(SNAPSHOTS);
             case CHANGE_VOTERS -> false;
         };

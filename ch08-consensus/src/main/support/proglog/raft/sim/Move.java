@@ -30,7 +30,8 @@ final class Move {
     final boolean hadPrevious; // the entry before those of a received AppendEntries
     final boolean hadConflict; // with that entry, or with one of the received ones
     final List<OutgoingMessage> sent = new ArrayList<>(); // some may still wait for the disk
-    private Optional<String> breach = Optional.empty();
+    long compactedUpTo; // what the host has asked for in this step, or 0
+private Optional<String> breach = Optional.empty();
 
     /// Notes how `raft` stands before `step`.
     Move(RaftCore raft, ClusterStep step) {

@@ -34,7 +34,8 @@ final class Narrator {
                     case ClusterStep.ReplaceDisk _ -> Sentence.of("%s starts again with an empty disk.", name);
                     case ClusterStep.Append _ -> append();
                     case ClusterStep.Read _ -> Sentence.of("A client asks %s for the log's length.", name);
-                    case ClusterStep.TakeSnapshot _ -> snapshot();
+                    case ClusterStep.SaveState _ -> Sentence.of("The host of %s stores the state after index %s.", name, before.commitIndex());
+case ClusterStep.TakeSnapshot _ -> snapshot();
                     case ClusterStep.AddVoter add -> order(Sentence.of("add the voter %s", add.voter()));
                     case ClusterStep.RemoveVoter remove ->
                             order(Sentence.of("remove the voter %s", remove.voter()));
@@ -87,17 +88,13 @@ private String crash() {
     }
 
     private String snapshot() {
-        if (after.discarded() == before.discarded()
-                && move.activity().isPresent()
-                && before.commitIndex() > before.discarded()) {
-            return Sentence.of("%s is told to compact its log up to index %s.", name, before.commitIndex());
-        }
-        return after.discarded() > before.discarded()
-                ? Sentence.of("%s replaces its log up to index %s by a snapshot.", name, after.discarded())
-                : Sentence.of("%s has nothing new to take a snapshot of.", name);
-    }
+if (move.compactedUpTo == 0) {
+return Sentence.of("%s has nothing new to take a snapshot of.", name);
+}
+return Sentence.of(after.discarded() == move.compactedUpTo ? "%s replaces its log up to index %s by a snapshot." : "%s is told to compact its log up to index %s.", name, move.compactedUpTo);
+}
 
-    private String order(String what) {
+private String order(String what) {
         String told = Sentence.of("An operator tells %s to %s.", name, what);
         return before.leads() ? told : told + " It is not the leader, and rejects the request.";
     }

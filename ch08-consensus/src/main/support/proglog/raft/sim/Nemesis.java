@@ -88,7 +88,7 @@ final class Nemesis {
             case SPLIT -> scheduler.cutOff(Set.copyOf(List.of(server, anyServer())));
             case CONNECT -> scheduler.cutOff(Set.of());
             case WAKE -> scheduler.perform(new ClusterStep.Wake(anyServer()));
-            case SNAPSHOT -> scheduler.perform(new ClusterStep.TakeSnapshot(server));
+            case SNAPSHOT -> scheduler.perform(cluster.server(server).countsTicks() && random.nextInt(3) == 0 ? new ClusterStep.SaveState(server) : new ClusterStep.TakeSnapshot(server));
             case TRANSFER -> scheduler.perform(new ClusterStep.Transfer(server, anyServer()));
             case CHANGE_VOTERS -> changeVoters(anyLeader().orElse(server));
         }
@@ -108,7 +108,7 @@ final class Nemesis {
             return;
         }
         String server = anyLeader().orElse(anyServer());
-        switch (scope.includes(Milestone.MEMBERSHIP) ? random.nextInt(6) : -1) {
+        switch (scope.includes(Milestone.CRASHES) ? random.nextInt(6) : -1) {
             case 0, 1 -> scheduler.perform(new ClusterStep.Read(server));
             case 2 -> scheduler.perform(new ClusterStep.Read(anyServer()));
             default -> scheduler.perform(new ClusterStep.Append(server));

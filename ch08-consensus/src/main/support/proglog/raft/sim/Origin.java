@@ -34,7 +34,7 @@ record Origin(long term, long index) {
     PersistentState disk(VoterSet voters) {
         Snapshot snapshot =
                 index == 0 || voters.servers().isEmpty()
-                        ? Snapshot.initial(voters)
+                        ? new Snapshot(0, 0, voters, MachineState.EMPTY.toBytes())
                         : new Snapshot(index, term, voters, MachineState.EMPTY.toBytes());
         return new PersistentState(term, "", snapshot, List.of());
     }

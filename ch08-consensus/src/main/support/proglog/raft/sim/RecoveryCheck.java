@@ -63,7 +63,7 @@ final class RecoveryCheck {
             }
             scheduler.pass(Setup.ELECTION_TIMEOUT_MILLIS / 10);
         }
-        if (scope.includes(Milestone.MEMBERSHIP)) {
+        if (scope.includes(Milestone.CRASHES)) {
             setup.servers().forEach(server -> scheduler.perform(new ClusterStep.Read(server)));
         }
         scheduler.pass(Setup.ELECTION_TIMEOUT_MILLIS);

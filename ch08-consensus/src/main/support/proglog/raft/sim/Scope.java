@@ -8,9 +8,9 @@ public enum Scope {
     REPLICATION,
     /// Leaders change, so logs differ.
     NEW_LEADERS,
-    /// Servers crash.
+    /// Servers crash, leadership is handed over, and clients read.
     CRASHES,
-    /// Voters come and go, leadership is handed over, and clients read.
+    /// Voters come and go.
     VOTERS,
     /// Servers take snapshots.
     SNAPSHOTS;

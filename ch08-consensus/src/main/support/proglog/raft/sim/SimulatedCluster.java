@@ -127,7 +127,8 @@ final class SimulatedCluster {
             case ClusterStep.Sync _ -> server.sync();
             case ClusterStep.Append _ -> server.clients().append(raft);
             case ClusterStep.Read _ -> server.clients().read(raft);
-            case ClusterStep.TakeSnapshot _ -> server.takeSnapshot();
+            case ClusterStep.SaveState _ -> server.saveState();
+case ClusterStep.TakeSnapshot _ -> server.takeSnapshot();
             case ClusterStep.AddVoter add -> raft.addVoter(add.voter());
             case ClusterStep.RemoveVoter remove -> raft.removeVoter(remove.voter());
             case ClusterStep.Transfer transfer -> raft.transferLeadership(transfer.target());

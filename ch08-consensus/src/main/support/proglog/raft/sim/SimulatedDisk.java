@@ -41,7 +41,11 @@ final class SimulatedDisk {
         return snapshot.lastIncludedIndex() + entries.size();
     }
 
-    long term() {
+    Snapshot snapshot() {
+return snapshot;
+}
+
+long term() {
         return currentTerm;
     }
 

@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 import proglog.raft.LogEntry;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.Output;
-import proglog.raft.PersistentState;
 import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
@@ -67,10 +66,11 @@ final class SimulatedServer {
 
     private RaftCore start() {
         starts++;
+String id = String.valueOf(name.toCharArray()); // not the object that the voters have
         long seed = setup.seed() * 31 + name.hashCode() * 1009L + starts;
         return setup.subject()
                 .factory()
-                .start(name, disk.read(), setup.config(), new SplittableRandom(seed), clockMillis);
+                .start(id, disk.read(), setup.config(), new SplittableRandom(seed), clockMillis);
     }
 
     String name() {
@@ -116,7 +116,7 @@ final class SimulatedServer {
 
     void replaceDisk(long millis) {
         crash(0);
-        disk = new SimulatedDisk(PersistentState.initial(VoterSet.NONE));
+        disk = new SimulatedDisk(Origin.ZERO.disk(VoterSet.NONE));
         restart(millis);
     }
 
@@ -170,15 +170,28 @@ final class SimulatedServer {
                 : Math.max(0, raft.wakeAtMillis() - clockAt(millis));
     }
 
-    void takeSnapshot() {
-        if (raft.takesSnapshots() && lastApplied > raft.log().snapshot().lastIncludedIndex()) {
-            Snapshot snapshot = raft.snapshot(lastApplied, applied.state(lastApplied).toBytes());
-            disk.compact(snapshot);
-            raft.compact(snapshot);
-        }
-    }
+    void saveState() {
+if (raft.takesSnapshots() && lastApplied > discarded()) {
+disk.compact(raft.snapshot(lastApplied, applied.state(lastApplied).toBytes()));
+}
+}
 
-    /// A step is about to happen.
+// A real host compacts at its last snapshot but one, and restarts from the last.
+void takeSnapshot() {
+Snapshot earlier = disk.snapshot();
+saveState();
+Snapshot chosen = earlier.lastIncludedIndex() > discarded() ? earlier : disk.snapshot();
+if (chosen.lastIncludedIndex() > discarded()) {
+move.ifPresent(now -> now.compactedUpTo = chosen.lastIncludedIndex());
+raft.compact(chosen);
+}
+}
+
+private long discarded() {
+return raft.log().snapshot().lastIncludedIndex();
+}
+
+/// A step is about to happen.
     void begin(ClusterStep step) {
         move = isRefereed ? Optional.of(new Move(raft, step)) : Optional.empty();
     }

@@ -48,7 +48,8 @@ record StoryFrame(
             case ClusterStep.ReplaceDisk _ -> "new disk";
             case ClusterStep.Append _ -> "append";
             case ClusterStep.Read _ -> "read";
-            case ClusterStep.TakeSnapshot _ -> "snapshot";
+            case ClusterStep.SaveState _ -> "save";
+case ClusterStep.TakeSnapshot _ -> "snapshot";
             case ClusterStep.AddVoter add -> "add " + add.voter();
             case ClusterStep.RemoveVoter remove -> "remove " + remove.voter();
             case ClusterStep.Transfer transfer -> "transfer";
