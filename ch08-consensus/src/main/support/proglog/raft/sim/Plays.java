@@ -28,7 +28,10 @@ final class Plays {
                     all.put("one-append", play(subject, 3, 3, Plays::appendOnce));
             case LOG_REPAIR -> all.put("backing-up", play(subject, 3, 3, Plays::backUp));
             case OLD_ENTRIES -> all.put("single-voter", play(subject, 1, 1, Plays::appendOnce));
-            case MEMBERSHIP -> all.put("needed-newcomer", play(subject, 2, 1, Plays::needNewcomer));
+            case MEMBERSHIP -> {
+all.put("needed-newcomer", play(subject, 2, 1, Plays::needNewcomer));
+all.put("removed-voter", play(subject, 3, 3, Plays::remove));
+}
             case RETURNING_VOTER -> {
                 all.put("empty-disk", play(subject, 3, 3, Plays::returnEmpty));
                 all.put("earlier-stay", play(subject, 3, 3, Plays::returnOnce));
@@ -37,7 +40,8 @@ final class Plays {
             case SNAPSHOTS -> all.put("leaders-snapshot", play(subject, 1, 1, Plays::compactAlone));
             case SEND_SNAPSHOTS -> {
                 all.put("far-behind", play(subject, 3, 3, Plays::fallBehindASnapshot));
-                all.put("return-to-a-snapshot", play(subject, 3, 3, Plays::returnToASnapshot));
+                all.put("empty-disk", play(subject, 3, 3, Plays::returnEmpty));
+all.put("return-to-a-snapshot", play(subject, 3, 3, Plays::returnToASnapshot));
             }
             case NEW_LEADERS, CRASHES -> {}
         }
@@ -91,8 +95,16 @@ final class Plays {
         elect();
     }
 
-    private void returnEmpty() {
-        elect();
+    private void remove() {
+elect();
+commitOn("a");
+race.perform(new ClusterStep.RemoveVoter("a", "c"));
+commitOn("a");
+race.settle("a");
+}
+
+private void returnEmpty() {
+elect();
         if (removeAndEmpty()) {
             race.perform(new ClusterStep.AddVoter("a", "c"));
             race.settle("a");
@@ -159,9 +171,7 @@ final class Plays {
 
     private void returnToASnapshot() {
         elect();
-        appendAndCompact();
-        append("a", 2);
-        returnAmongLateReplies();
+        appendAndCompact(); append("a", 2); returnEmpty();
     }
 
     private void appendAndCompact() {

@@ -26,7 +26,9 @@ final class Referee {
     private final ElectionRules elections;
     private final ReplicationRules replication;
     private final SnapshotRules snapshots = new SnapshotRules();
-    private final TimerRules timers = new TimerRules();
+    private final SendingRules sending = new SendingRules();
+private final ApplyRule applying = new ApplyRule();
+private final TimerRules timers = new TimerRules();
     private final List<OutgoingMessage> released = new ArrayList<>(); // were sent in earlier steps
 
     Referee(Milestone scope, SimulatedDisk disk) {
@@ -42,8 +44,7 @@ final class Referee {
             if (!released.remove(message)) {
                 move.sent.add(message);
             }
-            if (scope.includes(Milestone.CRASHES)) {
-                checkPromise(message, move);
+            if (scope.includes(Milestone.CRASHES) || isAboutAWrittenVote(message, move)) { checkPromise(message, move);
             }
         }
         for (OutgoingMessage message : output.messagesOnceStored()) {
@@ -53,7 +54,16 @@ final class Referee {
         }
     }
 
-    /// The disk has `output`, so the messages that waited for it are in the next one.
+    // A vote that is not written at all breaks a rule with better words.
+private static boolean isAboutAWrittenVote(OutgoingMessage sent, Move move) {
+return sent.message().term() == move.raft.currentTerm() && switch (sent.message()) {
+case RequestVote request -> move.raft.votedFor().equals(request.from());
+case RequestVote.Reply _ -> move.raft.votedFor().equals(sent.to());
+default -> false;
+};
+}
+
+/// The disk has `output`, so the messages that waited for it are in the next one.
     void stored(Output output, String server) {
         output.messagesOnceStored().stream()
                 .filter(message -> !message.to().equals(server))
@@ -106,6 +116,8 @@ final class Referee {
         move.activity().ifPresent(seen -> snapshots.judge(move, seen, elections.hasWon()));
         replication.judge(move, elections.hasWon());
         move.activity().ifPresent(activity -> timers.judge(move, activity, elections.hasWon()));
+move.activity().ifPresent(_ -> sending.judge(move));
+move.activity().filter(_ -> scope.includes(Milestone.COMMIT)).ifPresent(activity -> applying.judge(move, activity));
     }
 
     private static void checkTerm(Move move) {

@@ -93,6 +93,7 @@ public final class Simulator {
         Map<String, Script> all = new LinkedHashMap<>(Probes.of(subject));
         all.putAll(Plays.of(subject));
         all.putAll(Race.of(subject));
+all.putAll(Succession.of(subject));
         return all;
     }
 

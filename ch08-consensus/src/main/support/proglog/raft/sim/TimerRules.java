@@ -4,7 +4,9 @@ import static proglog.raft.RaftServer.ELECTION_TICKS;
 import static proglog.raft.RaftServer.HEARTBEAT_TICKS;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftRole;
@@ -21,7 +23,8 @@ final class TimerRules {
             "The lesson rules out that a leader steps down before it sees a later term.";
 
     private final Map<String, Long> sentTicks = new HashMap<>(); // by follower: the last request
-    private final CatchUpRule catchUp = new CatchUpRule();
+    private final Set<String> deniers = new HashSet<>(); // of its last election
+private final CatchUpRule catchUp = new CatchUpRule();
     private long begunTicks; // the earliest tick at which the running timeout can have begun
     private long resetTicks; // the latest such tick
     private boolean hadWon;
@@ -38,10 +41,11 @@ final class TimerRules {
                 !runs || move.role != RaftRole.LEADER,
                 "leads, and starts an election. A leader has no election timeout. %s",
                 NO_STEPPING_DOWN);
-        move.require(
-                !runs || move.voters.size() == 1 || now - begunTicks >= ELECTION_TICKS,
+        move.received(RequestVote.Reply.class).filter(reply -> reply.term() == move.term && !reply.voteGranted()).ifPresent(reply -> deniers.add(reply.from()));
+boolean hasLost = move.role == RaftRole.CANDIDATE && 2 * deniers.size() >= move.voters.size();
+move.require(!runs || hasLost || move.voters.size() == 1 || now - begunTicks >= ELECTION_TICKS,
                 "starts an election after only %s ticks. A new timeout of at least %s ticks begins"
-                    + " when a server starts, grants a vote, hears the leader or stops leading.",
+                    + " when a server starts, runs, grants a vote, hears the leader or stops leading.",
                 now - begunTicks,
                 ELECTION_TICKS);
         move.require(
@@ -50,14 +54,16 @@ final class TimerRules {
                         + " leader, a vote that it gives and its own election begin a new"
                         + " timeout; a request that it rejects does not.",
                 2 * ELECTION_TICKS);
-        // A candidate may tell early that it has lost, so its own election sets no lower limit.
-        if (move.role == RaftRole.LEADER || hearsLeaderOrVotes(move)) {
-            begunTicks = now;
-            resetTicks = now;
-        } else if (runs || hadWon || !isVoter) {
-            resetTicks = now;
-        }
-        hadWon = hasWon;
+        if (runs || move.role == RaftRole.LEADER || hearsLeaderOrVotes(move)) {
+begunTicks = now;
+resetTicks = now;
+} else if (hadWon || !isVoter) {
+resetTicks = now;
+}
+if (runs) {
+deniers.clear();
+}
+hadWon = hasWon;
         checkHeartbeats(move, now);
         catchUp.judge(move, now);
     }
