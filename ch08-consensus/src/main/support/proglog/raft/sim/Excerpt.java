@@ -28,7 +28,7 @@ record Excerpt(Story story) {
                 step ->
                         story.violation().isEmpty()
                                 || step == story.marked()
-                                || step == story.faultless());
+                                || step == story.faultless() || step == story.prelude()).stream().filter(step -> step >= story.prelude()).toList();
     }
 
     /// The places of the frames that are chosen from those, in order.
@@ -55,7 +55,7 @@ record Excerpt(Story story) {
             case LEADER_APPEND_ONLY, LOG_MATCHING, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY ->
                     Weight.TURN;
             case ELECTION_SAFETY -> Weight.VOTE;
-            case LINEARIZABILITY, RECOVERY, NO_FAILURE, FIGURE_2 -> Weight.OTHER;
+            case LINEARIZABILITY, RECOVERY, NO_FAILURE, FIGURE_2, ECONOMY -> Weight.OTHER;
         };
     }
 

@@ -44,12 +44,15 @@ final class Ladder {
         Excerpt excerpt = new Excerpt(story);
         List<Integer> unfolded = excerpt.unfolded();
         List<Integer> steps = excerpt.steps();
-        int last = -1;
+        if (story.prelude() > 0) {
+drawing.append("  The count begins after %s steps, which the page has.\n".formatted(story.prelude()));
+}
+int last = -1;
         for (int number : steps) {
             if (last < story.faultless() && number >= story.faultless()) {
                 drawing.append("  From here on all servers run and all messages arrive.\n");
             }
-            if (number > 0 && !unfolded.contains(number - 1)) {
+            if (number > story.prelude() && !unfolded.contains(number - 1)) {
                 drawFold(number - unfolded.get(unfolded.indexOf(number) - 1) - 1, number);
             }
             drawStep(number + 1, story.frames().get(number), number == story.marked());
@@ -133,6 +136,9 @@ final class Ladder {
     }
 
     private void drawEnd() {
+if (!story.epilogue().isEmpty()) {
+drawing.append('\n').append(story.epilogue()).append('\n');
+}
         if (story.marked() < story.frames().size()) {
             String breach = story.frames().get(story.marked()).breach().orElseThrow();
             drawing.append(

@@ -27,7 +27,8 @@ public enum RaftProperty {
             "when all servers run and all messages arrive, the cluster soon accepts appends and"
                     + " every voter applies them"),
     NO_FAILURE("Robustness", "no server fails by itself"),
-    FIGURE_2("Figure 2", "each step of a server follows the rules of the paper's figure 2");
+    FIGURE_2("Figure 2", "each step of a server follows the rules of the paper's figure 2"),
+ECONOMY("Economy", "on a calm network, a cluster stays within the lesson's budgets");
 
     private final String title;
     private final String sentence;

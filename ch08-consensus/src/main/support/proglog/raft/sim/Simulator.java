@@ -38,7 +38,7 @@ public final class Simulator {
     /// The first scripted run that fails.
     public Optional<Run> findInScripts() {
         return fromAllOrigins(subject).entrySet().stream()
-                .flatMap(one -> one.getValue().run().map(f -> told(one.getKey(), f)).stream())
+                .flatMap(one -> failureOf(one.getKey(), one.getValue()).stream())
                 .findFirst();
     }
 
@@ -63,7 +63,7 @@ public final class Simulator {
                     "there is no run '%s': give a seed, or one of %s"
                             .formatted(name, scripts(subject).keySet()));
         }
-        return script.run().map(f -> told(name, f)).orElseGet(() -> new Run(name, script.story()));
+        return failureOf(name, script).orElseGet(() -> new Run(name, script.story()));
     }
 
     private Subject random() {
@@ -94,10 +94,15 @@ public final class Simulator {
         all.putAll(Plays.of(subject));
         all.putAll(Race.of(subject));
 all.putAll(Succession.of(subject));
+all.putAll(Costs.of(subject));
         return all;
     }
 
-    private static Run told(String name, FailedRun failure) {
+    private static Optional<Run> failureOf(String name, Script script) {
+return script.run().map(failure -> new Run(name, script.story(failure)));
+}
+
+private static Run told(String name, FailedRun failure) {
         return new Run(name, Story.of(failure));
     }
 

@@ -16,6 +16,8 @@ import proglog.raft.Message;
 /// @param faultless how many of them it took until everything worked
 /// @param violation what was wrong in the end, if anything was
 /// @param end the servers after the last step. A run without progress goes on beyond its frames
+/// @param prelude how many frames only set the scene, so that a terminal leaves them out
+/// @param epilogue what is said after the steps, or nothing
 record Story(
         Setup setup,
         List<ServerView> beginning,
@@ -23,7 +25,7 @@ record Story(
         List<StoryFrame> frames,
         int faultless,
         Optional<PropertyViolation> violation,
-        List<ServerView> end) {
+        List<ServerView> end, int prelude, String epilogue) {
 
     static final int TOLD = 40; // steps of a run in which nothing is wrong
 
@@ -50,8 +52,18 @@ record Story(
         for (int told = 0; end < steps.size() && told < mostSteps; end++) {
             told += steps.get(end).isQuiet() ? 0 : 1;
         }
-        return of(setup, steps.subList(0, end));
-    }
+        int untold = told(steps.subList(end, steps.size()));
+return of(setup, steps.subList(0, end)).endingWith(untold == 0 ? "" : "The run has %s more steps. What follows is the state so far.".formatted(untold));
+}
+
+/// This story, told from the frame at `place` on.
+Story from(int place) {
+return new Story(setup, beginning, steps, frames, faultless, violation, end, place, epilogue);
+}
+
+Story endingWith(String words) {
+return new Story(setup, beginning, steps, frames, faultless, violation, end, prelude, words);
+}
 
     private static int told(List<TimedStep> steps) {
         return (int) steps.stream().filter(step -> !step.isQuiet()).count();
@@ -95,8 +107,7 @@ record Story(
                 List.copyOf(steps),
                 withEarlierStays(frames),
                 faultless,
-                violation,
-                views(cluster));
+                violation, views(cluster), 0, "");
     }
 
     // By identity, since the server may send an equal message from its new disk.

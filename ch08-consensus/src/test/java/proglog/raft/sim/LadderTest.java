@@ -29,7 +29,7 @@ final class LadderTest {
                         run.frames(),
                         STEPS,
                         Optional.of(violation),
-                        run.end());
+                        run.end(), 0, "");
 
         String drawing = Ladder.draw(story);
 

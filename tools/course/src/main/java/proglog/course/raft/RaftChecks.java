@@ -67,7 +67,7 @@ public abstract class RaftChecks {
         if (found.isPresent()) {
             Simulator.Run run = found.get();
             String advice =
-                    "%s shows it in a browser. To stop before a step: ./learn run %s %s %s"
+                    "ch08-consensus/rules/README.md has all rules, and %s shows the story in a browser. To stop before a step: ./learn run %s %s %s"
                             .formatted(Replays.writePage(run), stage, run.name(), run.markedStep());
             failure =
                     Optional.of(
