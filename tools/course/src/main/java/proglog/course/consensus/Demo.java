@@ -51,6 +51,7 @@ public record Demo(
             """
             usage: ./learn run 8                    the scene of the last stage that is written
                    ./learn run 8 state-machine      the scene of that stage, or of a guided one
+                   ./learn run 8 cluster            three processes on your Raft, and a prompt
                    ./learn run 8 jraft              three nodes on SOFAJRaft; course: on your Raft
                    ./learn run 8 simulate [SEEDS]   guided Raft in the simulator: 7, or 0..9999\
             """;
@@ -77,7 +78,9 @@ public record Demo(
             case "jraft", "8i jraft" -> cluster(EngineKind.JRAFT);
             case "course", "8i course", "8i" -> cluster(EngineKind.COURSE);
             case String stage when STAGES.contains(stage) -> scene(stage).forEach(IO::println);
-            case "help" -> IO.println(USAGE);
+            case "cluster" -> ClusterShell.run();
+case String _ when words.size() == 3 && words.getFirst().equals("node") -> ServingNode.run(this, words.get(1), Path.of(words.get(2)));
+case "help" -> IO.println(USAGE);
             default -> {
                 System.err.println(USAGE);
                 System.exit(2);
