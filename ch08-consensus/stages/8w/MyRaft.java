@@ -11,7 +11,6 @@ import proglog.raft.LogEntry;
 import proglog.raft.Message;
 import proglog.raft.RaftServer;
 import proglog.raft.RequestVote;
-import proglog.raft.VoterSet;
 
 /// One server of Raft, as in the paper's figure 2. Not thread-safe.
 public final class MyRaft implements RaftServer.WithSnapshots {
@@ -26,12 +25,10 @@ public final class MyRaft implements RaftServer.WithSnapshots {
 
     /// What a leader knows of a follower's log.
     private static final class Progress {
-        final long stay; // goes out in `call`, and comes back in the replies
         long nextIndex; // a guess
         long matchIndex; // knowledge
 
-        Progress(long stay, long nextIndex) {
-            this.stay = stay;
+        Progress(long nextIndex) {
             this.nextIndex = nextIndex;
         }
     }
@@ -46,7 +43,6 @@ public final class MyRaft implements RaftServer.WithSnapshots {
     private int ticksLeft; // until a leader's next heartbeat, or another server's next election
     private final Set<String> votes = new HashSet<>();
     private final Map<String, Progress> followers = new HashMap<>();
-    private long lastChange; // the index of the last VoterSet that this server has proposed
 
     public MyRaft(Start start, Host host) {
         this.start = start;
@@ -92,10 +88,6 @@ public final class MyRaft implements RaftServer.WithSnapshots {
             return false;
         }
         log.append(term, content);
-        if (content instanceof VoterSet) {
-            lastChange = log.lastIndex();
-            followers.keySet().retainAll(voters()); // a removed voter may return with an empty disk
-        }
         sendToAll();
         commitWhatAMajorityHas();
         return true;
@@ -195,7 +187,6 @@ public final class MyRaft implements RaftServer.WithSnapshots {
     }
 
     private void sendEntries(String follower) {
-        long stay = progress(follower).stay;
         long before = progress(follower).nextIndex - 1;
         if (before < log.snapshotIndex()) {
             throw new UnsupportedOperationException("stage send-snapshots");
@@ -204,13 +195,13 @@ public final class MyRaft implements RaftServer.WithSnapshots {
         host.send(
                 follower,
                 new AppendEntries(
-                        term, start.id(), before, log.termAt(before), entries, applied, stay));
+                        term, start.id(), before, log.termAt(before), entries, applied, 0));
     }
 
     // The first guess is that a follower lacks only the last entry.
     private Progress progress(String follower) {
         return followers.computeIfAbsent(
-                follower, _ -> new Progress(lastChange, Math.max(1, log.lastIndex())));
+                follower, _ -> new Progress(Math.max(1, log.lastIndex())));
     }
 
     private void advance(AppendEntries.Reply reply) {
@@ -218,9 +209,6 @@ public final class MyRaft implements RaftServer.WithSnapshots {
             return;
         }
         Progress progress = progress(reply.from());
-        if (reply.call() != progress.stay) {
-            return; // it tells of a disk that the follower may have lost since
-        }
         long tried = progress.nextIndex;
         if (reply.success()) {
             progress.matchIndex = Math.max(progress.matchIndex, reply.matchIndex());

@@ -63,7 +63,7 @@ record Road(Route route, Progress progress) {
 
     boolean has(Stage stage) {
         if (stage.isOfRaft()) {
-            return stage.isOfOwnRaft() == route.usesOwnRaft();
+            return route.usesOwnRaft() ? route.map().ownRaft().contains(stage) : stage.isOfGuidedRaft();
         }
         String way = route.map().place(stage).way();
         return way.equals(MAIN) || way.equals(name());
@@ -150,7 +150,7 @@ record Road(Route route, Progress progress) {
     /// The open stages that the reader has passed in the present chapter. They come next, unless
     /// the reader is still at work on the place.
     List<Stage> overlooked() {
-        return stored(PLACE).filter(place -> !route.isOpen(place)).stream()
+        return stored(PLACE).filter(place -> !route.isOpen(place) || !has(place)).stream()
                 .flatMap(place ->
                         skipped().stream().filter(stage -> stage.chapter().equals(place.chapter())))
                 .toList();

@@ -50,7 +50,7 @@ final class Route {
         this.essentialRaft =
                 map
                         .withNeeds(
-                                map.stages().stream().filter(stage -> !stage.isOfRaft()).toList())
+                                map.on(CourseMap.MAIN).stream().filter(stage -> !stage.isOfRaft()).toList())
                         .stream()
                         .filter(Stage::isOfOwnRaft)
                         .toList();
@@ -198,7 +198,7 @@ final class Route {
         return isComplete(Stage::isOfGuidedRaft) || hasOwnRaft();
     }
 
-    // A Raft runs a cluster without the stages that nothing else needs, such as snapshots.
+    // A Raft runs a cluster without the stages that no other stage of the main road needs.
     private boolean hasOwnRaft() {
         return isComplete(essentialRaft::contains);
     }
@@ -212,7 +212,7 @@ final class Route {
         // Guided Raft may have written a snapshot, which a Raft without snapshots cannot load.
         return progress.get(RAFT)
                 .map(OWN::equals)
-                .orElseGet(() -> !hasGuided || isComplete(Stage::isOfOwnRaft));
+                .orElseGet(() -> !hasGuided || isComplete(map.ownRaft()::contains));
     }
 
     private boolean isComplete(Predicate<Stage> raft) {

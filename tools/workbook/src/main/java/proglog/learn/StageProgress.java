@@ -66,7 +66,7 @@ record StageProgress(Project project, PrintStream out) {
                 row(
                         route,
                         "   your own Raft",
-                        map.stages().stream().filter(Stage::isOfOwnRaft).toList());
+                        map.ownRaft());
             } else {
                 row(route, "   " + trip, map.on(trip));
             }

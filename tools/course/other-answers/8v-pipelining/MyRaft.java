@@ -5,17 +5,24 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import proglog.Bytes;
 import proglog.raft.AppendEntries;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.LogEntry;
 import proglog.raft.Message;
 import proglog.raft.RaftServer;
 import proglog.raft.RequestVote;
+import proglog.raft.Snapshot;
 import proglog.raft.VoterSet;
 
-/// One server of Raft, as in the paper's figure 2. Not thread-safe.
-public final class MyRaft implements RaftServer {
+/// The leader pipelines: it sends each entry once, without waiting for replies, up to a window.
+/// After a rejection it probes, with one request at a time, and goes back by one entry without a
+/// hint. Each such attempt has a new `call`, so late replies do not disturb it. A commit is announced
+/// on the next tick.
+public final class MyRaft implements RaftServer.WithSnapshots {
 
     private static final String NO_VOTE = "";
+private static final int WINDOW = 8; // requests
 
     private enum Role {
         FOLLOWER,
@@ -25,17 +32,20 @@ public final class MyRaft implements RaftServer {
 
     /// What a leader knows of a follower's log.
     private static final class Progress {
-        final long stay; // goes out in `call`, and comes back in the replies
-        long nextIndex; // a guess
-        long matchIndex; // knowledge
+        final long firstCall; // replies with a lower one are from an earlier stay
+long call; // of the present attempt
+long nextIndex; // after what has been sent, unless it probes
+long matchIndex;
+boolean isProbing = true;
 
-        Progress(long stay, long nextIndex) {
-            this.stay = stay;
-            this.nextIndex = nextIndex;
-        }
-    }
+Progress(long call, long nextIndex) {
+this.firstCall = call;
+this.call = call;
+this.nextIndex = nextIndex;
+}
+}
 
-    private final Start start;
+private final Start start;
     private final Host host;
     private final RaftLog log;
     private long term;
@@ -45,12 +55,13 @@ public final class MyRaft implements RaftServer {
     private int ticksLeft; // until a leader's next heartbeat, or another server's next election
     private final Set<String> votes = new HashSet<>();
     private final Map<String, Progress> followers = new HashMap<>();
-    private long lastChange; // the index of the last VoterSet that this server has proposed
+    private long calls; // in this term
 
     public MyRaft(Start start, Host host) {
         this.start = start;
         this.host = host;
-        this.log = new RaftLog(start.log(), host);
+        this.log = new RaftLog(start.snapshot(), start.log(), host);
+        this.applied = log.snapshotIndex();
         this.term = start.term();
         this.votedFor = start.votedFor();
         resetElectionTimer();
@@ -78,6 +89,7 @@ public final class MyRaft implements RaftServer {
         switch (message) {
             case RequestVote request -> vote(request);
             case AppendEntries request -> accept(request);
+            case InstallSnapshot request -> acceptSnapshot(request);
             case RequestVote.Reply reply when reply.term() == term -> count(reply);
             case AppendEntries.Reply reply when reply.term() == term -> advance(reply);
             default -> {} // a reply of an earlier term says nothing about this one
@@ -91,12 +103,17 @@ public final class MyRaft implements RaftServer {
         }
         log.append(term, content);
         if (content instanceof VoterSet) {
-            lastChange = log.lastIndex();
+            calls++;
             followers.keySet().retainAll(voters()); // a removed voter may return with an empty disk
         }
-        sendToAll();
-        commitWhatAMajorityHas();
+        others().forEach(this::fillTheWindow);
+commitWhatAMajorityHas();
         return true;
+    }
+
+    @Override
+    public void compact(long index, Bytes state) {
+        log.compact(index, state);
     }
 
     private void writeTerm(long newTerm, String vote) {
@@ -117,7 +134,7 @@ public final class MyRaft implements RaftServer {
     }
 
     private List<String> voters() {
-        return log.voters().orElse(start.founders());
+        return log.voters();
     }
 
     private List<String> others() {
@@ -157,7 +174,9 @@ public final class MyRaft implements RaftServer {
     private void lead() {
         role = Role.LEADER;
         followers.clear();
+calls = 0;
         propose(new LogEntry.Blank()); // entries of earlier terms are committed with it
+sendToAll();
     }
 
     private void accept(AppendEntries request) {
@@ -168,7 +187,7 @@ public final class MyRaft implements RaftServer {
         follow();
         resetElectionTimer();
         if (!log.has(request.prevLogIndex(), request.prevLogTerm())) {
-            answer(request, false, Math.min(log.lastIndex(), request.prevLogIndex() - 1));
+            answer(request, false, 0);
             return;
         }
         log.merge(request.entries());
@@ -182,25 +201,56 @@ public final class MyRaft implements RaftServer {
         host.send(request.from(), reply);
     }
 
+    private void acceptSnapshot(InstallSnapshot request) {
+        boolean isCurrent = request.term() == term;
+        long index = request.lastIncludedIndex();
+        var reply = new AppendEntries.Reply(term, start.id(), isCurrent, index, request.call());
+        if (isCurrent) {
+            follow();
+            resetElectionTimer();
+            install(request.snapshot());
+        }
+        host.send(request.from(), reply);
+    }
+
+    // A late snapshot must not take the state machine back.
+    private void install(Snapshot snapshot) {
+        if (snapshot.lastIncludedIndex() > applied) {
+            log.install(snapshot);
+            applied = snapshot.lastIncludedIndex();
+        }
+    }
+
     private void sendToAll() {
         ticksLeft = HEARTBEAT_TICKS;
         others().forEach(this::sendEntries);
     }
 
-    private void sendEntries(String follower) {
-        long stay = progress(follower).stay;
-        long before = progress(follower).nextIndex - 1;
-        List<LogEntry> entries = log.after(before, start.maxEntries());
-        host.send(
-                follower,
-                new AppendEntries(
-                        term, start.id(), before, log.termAt(before), entries, applied, stay));
-    }
+    private void fillTheWindow(String follower) {
+Progress progress = progress(follower);
+long end = Math.min(log.lastIndex(), progress.matchIndex + (long) WINDOW * start.maxEntries());
+while (!progress.isProbing && progress.nextIndex <= end) {
+sendEntries(follower);
+}
+}
 
-    // The first guess is that a follower lacks only the last entry.
+private void sendEntries(String follower) {
+Progress progress = progress(follower);
+long before = progress.nextIndex - 1;
+if (before < log.snapshotIndex()) {
+progress.isProbing = true;
+host.send(follower, new InstallSnapshot(term, start.id(), log.snapshot(), progress.call));
+return;
+}
+List<LogEntry> entries = log.after(before, start.maxEntries());
+host.send(follower, new AppendEntries(term, start.id(), before, log.termAt(before), entries, applied, progress.call));
+progress.nextIndex += progress.isProbing ? 0 : entries.size();
+}
+
+// The first guess is that a follower lacks only the last entry.
     private Progress progress(String follower) {
         return followers.computeIfAbsent(
-                follower, _ -> new Progress(lastChange, Math.max(1, log.lastIndex())));
+                follower, _ -> new Progress(calls, Math.max(1, log.lastIndex())));
     }
 
     private void advance(AppendEntries.Reply reply) {
@@ -208,30 +258,30 @@ public final class MyRaft implements RaftServer {
             return;
         }
         Progress progress = progress(reply.from());
-        if (reply.call() != progress.stay) {
+        if (reply.call() < progress.firstCall) {
             return; // it tells of a disk that the follower may have lost since
         }
-        long tried = progress.nextIndex;
-        if (reply.success()) {
-            progress.matchIndex = Math.max(progress.matchIndex, reply.matchIndex());
-            progress.nextIndex = Math.max(tried, progress.matchIndex + 1);
-            commitWhatAMajorityHas();
-        } else {
-            long hint = Math.max(reply.matchIndex(), progress.matchIndex);
-            progress.nextIndex = Math.min(tried, hint + 1);
-        }
-        // A late or repeated reply moves nothing, and so causes no further request.
-        if (progress.nextIndex != tried && progress.nextIndex <= log.lastIndex()) {
-            sendEntries(reply.from());
-        }
-    }
+        if (reply.success() && reply.matchIndex() > progress.matchIndex) {
+progress.matchIndex = reply.matchIndex();
+progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
+progress.isProbing = false;
+commitWhatAMajorityHas();
+fillTheWindow(reply.from());
+} else if (!reply.success() && reply.call() == progress.call) {
+progress.nextIndex = Math.max(progress.matchIndex + 1, progress.isProbing ? progress.nextIndex - 1 : 0);
+progress.isProbing = true;
+progress.call = ++calls;
+sendEntries(reply.from());
+}
+}
 
-    private void commitWhatAMajorityHas() {
+private void commitWhatAMajorityHas() {
         long[] ascending = voters().stream().mapToLong(this::matchIndex).sorted().toArray();
         long index = ascending[(ascending.length - 1) / 2];
-        if (log.termAt(index) == term) {
+        if (index > applied && log.termAt(index) == term) {
             applyUpTo(index);
-        }
+ticksLeft = 1;
+}
     }
 
     private long matchIndex(String voter) {
