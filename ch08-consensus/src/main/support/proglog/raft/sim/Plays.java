@@ -105,8 +105,9 @@ race.settle("a");
 
 private void returnEmpty() {
 elect();
-        if (removeAndEmpty()) {
-            race.perform(new ClusterStep.AddVoter("a", "c"));
+if (removeAndEmpty()) {
+race.lastFrom("c").ifPresent(race::deliver); // was on its way at the removal
+race.perform(new ClusterStep.AddVoter("a", "c"));
             race.settle("a");
         }
     }

@@ -141,7 +141,8 @@ probe("unproven-entries").entries("b", 1, 0, 0, 0, 1, 1).entries("b", 1, 3, 1, 2
             probe.entries("c", 2, 0, 0, 0, 2).wake().yes("d", 3).yes("e", 3).append();
             probe.has("d", 3, 2).has("b", 1, 2);
         }
-        Probe patience = probe("rejected-heartbeats");
+        probe("hint").wake().yes("b", 1).append().append().gets(new AppendEntries.Reply(1, "b", false, 1, 0)).append().ticks();
+Probe patience = probe("rejected-heartbeats");
         for (int i = 0; i < 4; i++) {
             patience.ticks().entries("b", 2, 5, 1, 5);
         }

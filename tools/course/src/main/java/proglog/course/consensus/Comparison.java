@@ -105,7 +105,7 @@ public record Comparison(Function<Log, StateMachine<Long>> machine, Factory line
                 answer = e.getClass().getSimpleName();
             }
             rows.put("  end() at the old leader", answer);
-            steps.add("end() at %s: %s.".formatted(lonely, answer));
+            steps.add("end() at `%s`: %s.".formatted(lonely, answer));
             rows.put("  append at the old leader", doomed.join());
 
             cluster.restartAll();
