@@ -200,8 +200,7 @@ public final class MyRaft implements RaftServer.WithSnapshots {
 
     // The first guess is that a follower lacks only the last entry.
     private Progress progress(String follower) {
-        return followers.computeIfAbsent(
-                follower, _ -> new Progress(Math.max(1, log.lastIndex())));
+        return followers.computeIfAbsent(follower, _ -> new Progress(Math.max(1, log.lastIndex())));
     }
 
     private void advance(AppendEntries.Reply reply) {

@@ -31,11 +31,12 @@ final class AppliedEntries {
         if (!other.equals(entry)) {
             throw new PropertyViolation(
                     RaftProperty.STATE_MACHINE_SAFETY,
-                    Sentence.of("%s applies %s at index %s, where another server has applied %s.", 
-                                    server,
-                                    ServerView.describe(entry),
-                                    entry.index(),
-                                    ServerView.describe(other)));
+                    Sentence.of(
+                            "%s applies %s at index %s, where another server has applied %s.",
+                            server,
+                            ServerView.describe(entry),
+                            entry.index(),
+                            ServerView.describe(other)));
         }
     }
 
@@ -55,7 +56,10 @@ final class AppliedEntries {
         if (index >= firstIndex + entries.size() || !state(index).isIn(snapshot.data())) {
             throw new PropertyViolation(
                     RaftProperty.STATE_MACHINE_SAFETY,
-                    Sentence.of("%s restores a snapshot up to index %s that is not what was applied up to there.", server, index));
+                    Sentence.of(
+                            "%s restores a snapshot up to index %s that is not what was applied up"
+                                    + " to there.",
+                            server, index));
         }
     }
 

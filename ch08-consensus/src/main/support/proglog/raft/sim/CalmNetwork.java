@@ -58,7 +58,10 @@ final class CalmNetwork {
     /// The story of a scene that has gone well: what it has measured first, and all its costs.
     Story story() {
         int end = beginnings.size() > 1 ? beginnings.get(1) : Integer.MAX_VALUE;
-        return Story.beginningOf(setup, happened, Math.min(end, beginnings.getFirst() + 2 * Story.TOLD)).from(beginnings.getFirst()).endingWith(String.join("\n", bills.stream().distinct().toList()));
+        return Story.beginningOf(
+                        setup, happened, Math.min(end, beginnings.getFirst() + 2 * Story.TOLD))
+                .from(beginnings.getFirst())
+                .endingWith(String.join("\n", bills.stream().distinct().toList()));
     }
 
     /// The first frame of what was being measured when the scene ended; 0 if nothing was.
@@ -88,7 +91,10 @@ final class CalmNetwork {
         deliver();
         for (int i = 0; i < ticks; i++) {
             perform(new ClusterStep.Tick(leader));
-            followers().filter(one -> !setup.isPatient(one.id())).toList().forEach(one -> perform(new ClusterStep.Tick(one.id())));
+            followers()
+                    .filter(one -> !setup.isPatient(one.id()))
+                    .toList()
+                    .forEach(one -> perform(new ClusterStep.Tick(one.id())));
             deliver();
         }
     }
@@ -108,10 +114,24 @@ final class CalmNetwork {
         deliver();
         int ticks = await(allowed.ticks, this::followers, this::hasWritten, "written");
         if (setup.subject().scope().includes(Milestone.COMMIT)) {
-            await(Budget.COMMIT_TICKS, () -> Stream.of(raft(leader)), this::hasApplied, "committed");
+            await(
+                    Budget.COMMIT_TICKS,
+                    () -> Stream.of(raft(leader)),
+                    this::hasApplied,
+                    "committed");
             await(Budget.APPLY_TICKS, this::followers, this::hasApplied, "applied");
         }
-        bills.add("The cost of %s: %s ticks, %s of %s requests, %s of %s entries.".formatted(allowed.title, allowed == Budget.IDLE ? "in " + allowed.ticks : ticks + " of " + allowed.ticks, most(requests), allowed.requests, most(entries), allowed.entries));
+        bills.add(
+                "The cost of %s: %s ticks, %s of %s requests, %s of %s entries."
+                        .formatted(
+                                allowed.title,
+                                allowed == Budget.IDLE
+                                        ? "in " + allowed.ticks
+                                        : ticks + " of " + allowed.ticks,
+                                most(requests),
+                                allowed.requests,
+                                most(entries),
+                                allowed.entries));
         budget = Optional.empty();
     }
 
@@ -119,14 +139,24 @@ final class CalmNetwork {
         return counts.values().stream().reduce(0, Math::max);
     }
 
-    private int await(int mostTicks, Supplier<Stream<RaftCore>> servers, Predicate<RaftCore> isDone, String verb) {
+    private int await(
+            int mostTicks,
+            Supplier<Stream<RaftCore>> servers,
+            Predicate<RaftCore> isDone,
+            String verb) {
         for (int ticks = 0; ; ticks++) {
             Optional<RaftCore> late = servers.get().filter(isDone.negate()).findFirst();
             if (late.isEmpty()) {
                 return ticks;
             }
             if (ticks == mostTicks) {
-                throw overdrawn(Sentence.of("%s has not %s index %s within %s", late.get().id(), verb, raft(leader).log().lastIndex(), ticks == 1 ? "one tick" : ticks + " ticks"));
+                throw overdrawn(
+                        Sentence.of(
+                                "%s has not %s index %s within %s",
+                                late.get().id(),
+                                verb,
+                                raft(leader).log().lastIndex(),
+                                ticks == 1 ? "one tick" : ticks + " ticks"));
             }
             pass(1);
         }
@@ -134,7 +164,8 @@ final class CalmNetwork {
 
     private boolean hasWritten(RaftCore server) {
         EntryLog log = raft(leader).log();
-        return server.log().lastIndex() == log.lastIndex() && server.log().lastTerm() == log.lastTerm();
+        return server.log().lastIndex() == log.lastIndex()
+                && server.log().lastTerm() == log.lastTerm();
     }
 
     private boolean hasApplied(RaftCore server) {
@@ -142,7 +173,9 @@ final class CalmNetwork {
     }
 
     private Stream<RaftCore> followers() {
-        return raft(leader).log().voters().servers().stream().filter(voter -> !voter.equals(leader) && isConnected(leader, voter)).map(this::raft);
+        return raft(leader).log().voters().servers().stream()
+                .filter(voter -> !voter.equals(leader) && isConnected(leader, voter))
+                .map(this::raft);
     }
 
     private boolean isConnected(String one, String other) {
@@ -156,7 +189,9 @@ final class CalmNetwork {
     private void deliver() {
         for (int count = 0; !underWay.isEmpty(); count++) {
             if (count == FLOOD) {
-                throw new PropertyViolation(RaftProperty.ECONOMY, "The servers answer each other without end, although no tick passes.");
+                throw new PropertyViolation(
+                        RaftProperty.ECONOMY,
+                        "The servers answer each other without end, although no tick passes.");
             }
             OutgoingMessage next = underWay.remove();
             perform(new ClusterStep.Deliver(next.to(), next.message()));
@@ -167,26 +202,32 @@ final class CalmNetwork {
         for (OutgoingMessage sent : cluster.perform(new TimedStep(0, step), happened)) {
             if (isConnected(step.server(), sent.to())) {
                 underWay.add(sent);
-                budget.filter(_ -> sent.message() instanceof Message.Request).ifPresent(allowed -> count(sent, allowed));
+                budget.filter(_ -> sent.message() instanceof Message.Request)
+                        .ifPresent(allowed -> count(sent, allowed));
             }
         }
     }
 
     private void count(OutgoingMessage sent, Budget allowed) {
-        int load = switch (sent.message()) {
+        int load =
+                switch (sent.message()) {
                     case AppendEntries request -> request.entries().size();
                     case InstallSnapshot _ -> 1;
                     default -> 0;
                 };
         if (requests.merge(sent.to(), 1, Integer::sum) > allowed.requests) {
-            throw overdrawn(Sentence.of("%s is sent more than %s requests", sent.to(), allowed.requests));
+            throw overdrawn(
+                    Sentence.of("%s is sent more than %s requests", sent.to(), allowed.requests));
         }
         if (entries.merge(sent.to(), load, Integer::sum) > allowed.entries) {
-            throw overdrawn(Sentence.of("%s is sent more than %s entries", sent.to(), allowed.entries));
+            throw overdrawn(
+                    Sentence.of("%s is sent more than %s entries", sent.to(), allowed.entries));
         }
     }
 
     private PropertyViolation overdrawn(String how) {
-        return new PropertyViolation(RaftProperty.ECONOMY, "%s, which is the budget of %s.".formatted(how, budget.orElseThrow().title));
+        return new PropertyViolation(
+                RaftProperty.ECONOMY,
+                "%s, which is the budget of %s.".formatted(how, budget.orElseThrow().title));
     }
 }

@@ -42,10 +42,10 @@ sealed interface ClusterStep {
     record Read(String server) implements ClusterStep {}
 
     /// The host stores a snapshot of the state machine, and does not tell the server yet.
-record SaveState(String server) implements ClusterStep {}
+    record SaveState(String server) implements ClusterStep {}
 
-/// The server replaces its log by a snapshot: by the one that the host has stored earlier, if
-/// it has not been told of that.
+    /// The server replaces its log by a snapshot: by the one that the host has stored earlier, if
+    /// it has not been told of that.
     record TakeSnapshot(String server) implements ClusterStep {}
 
     /// An operator asks the server to give another one a vote.

@@ -49,9 +49,13 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
         return among(voters, voters, subject, scene);
     }
 
-    private static Script among(int servers, int voters, Subject subject, Consumer<CalmNetwork> scene) {
-        var setup = new Setup(subject, 0, NAMES.subList(0, servers), voters, false, TWO_ENTRIES, true);
-        return new Costs(setup, calm -> {
+    private static Script among(
+            int servers, int voters, Subject subject, Consumer<CalmNetwork> scene) {
+        var setup =
+                new Setup(subject, 0, NAMES.subList(0, servers), voters, false, TWO_ENTRIES, true);
+        return new Costs(
+                setup,
+                calm -> {
                     calm.elect("a");
                     calm.settle();
                     scene.accept(calm);
@@ -129,7 +133,7 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
         grow(calm, COMMON);
         calm.elect("b");
         calm.settle();
-calm.cutOff("b");
+        calm.cutOff("b");
         calm.append(MISSED);
         calm.elect("c");
         grow(calm, MISSED);

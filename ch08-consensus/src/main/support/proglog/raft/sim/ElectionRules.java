@@ -45,9 +45,14 @@ final class ElectionRules {
                     "asks for votes, and has not written its own vote. %s",
                     Referee.NO_PRE_VOTE);
         }
-        move.require(!hasWon || move.received(RequestVote.Reply.class).isEmpty() || log.lastIndex() == move.lastIndex || move.role != RaftRole.LEADER, "begins its term a second time. Only a candidate counts votes.");
-count(move);
-}
+        move.require(
+                !hasWon
+                        || move.received(RequestVote.Reply.class).isEmpty()
+                        || log.lastIndex() == move.lastIndex
+                        || move.role != RaftRole.LEADER,
+                "begins its term a second time. Only a candidate counts votes.");
+        count(move);
+    }
 
     private void checkVote(RequestVote request, Move move) {
         String candidate = request.candidateId();

@@ -24,11 +24,15 @@ record Excerpt(Story story) {
     /// told whole.
     List<Integer> unfolded() {
         return Repeats.told(
-                story.frames().stream().map(StoryFrame::text).toList(),
-                step ->
-                        story.violation().isEmpty()
-                                || step == story.marked()
-                                || step == story.faultless() || step == story.prelude()).stream().filter(step -> step >= story.prelude()).toList();
+                        story.frames().stream().map(StoryFrame::text).toList(),
+                        step ->
+                                story.violation().isEmpty()
+                                        || step == story.marked()
+                                        || step == story.faultless()
+                                        || step == story.prelude())
+                .stream()
+                .filter(step -> step >= story.prelude())
+                .toList();
     }
 
     /// The places of the frames that are chosen from those, in order.

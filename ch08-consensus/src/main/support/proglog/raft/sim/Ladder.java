@@ -45,9 +45,11 @@ final class Ladder {
         List<Integer> unfolded = excerpt.unfolded();
         List<Integer> steps = excerpt.steps();
         if (story.prelude() > 0) {
-drawing.append("  The count begins after %s steps, which the page has.\n".formatted(story.prelude()));
-}
-int last = -1;
+            drawing.append(
+                    "  The count begins after %s steps, which the page has.\n"
+                            .formatted(story.prelude()));
+        }
+        int last = -1;
         for (int number : steps) {
             if (last < story.faultless() && number >= story.faultless()) {
                 drawing.append("  From here on all servers run and all messages arrive.\n");
@@ -136,9 +138,9 @@ int last = -1;
     }
 
     private void drawEnd() {
-if (!story.epilogue().isEmpty()) {
-drawing.append('\n').append(story.epilogue()).append('\n');
-}
+        if (!story.epilogue().isEmpty()) {
+            drawing.append('\n').append(story.epilogue()).append('\n');
+        }
         if (story.marked() < story.frames().size()) {
             String breach = story.frames().get(story.marked()).breach().orElseThrow();
             drawing.append(

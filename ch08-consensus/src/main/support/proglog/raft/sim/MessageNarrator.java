@@ -27,24 +27,36 @@ final class MessageNarrator {
 
     String tell(Message message) {
         if (message.term() < before.term()) {
-            return Sentence.of("%s is in term %s, and %s of term %s from %s.", name, before.term(), move.answer().equals(Optional.of(false)) ? "rejects a request" : "gets a message", message.term(), message.from());
+            return Sentence.of(
+                    "%s is in term %s, and %s of term %s from %s.",
+                    name,
+                    before.term(),
+                    move.answer().equals(Optional.of(false))
+                            ? "rejects a request"
+                            : "gets a message",
+                    message.term(),
+                    message.from());
         }
         if (message.term() > after.term()) {
-            return Sentence.of("%s gets a message from %s of term %s, and stays in term %s.", name, message.from(), message.term(), after.term());
+            return Sentence.of(
+                    "%s gets a message from %s of term %s, and stays in term %s.",
+                    name, message.from(), message.term(), after.term());
         }
         return switch (message) {
             case Message.Request request -> answer(request);
             case AppendEntries.Reply reply when reply.term() > before.term() -> laterTerm(reply);
-case RequestVote.Reply reply when reply.term() > before.term() -> laterTerm(reply);
-case Message.Reply reply -> evaluate(reply);
+            case RequestVote.Reply reply when reply.term() > before.term() -> laterTerm(reply);
+            case Message.Reply reply -> evaluate(reply);
         };
     }
 
     private String laterTerm(Message reply) {
-return Sentence.of("%s learns from a reply of %s that term %s has begun.", name, reply.from(), reply.term());
-}
+        return Sentence.of(
+                "%s learns from a reply of %s that term %s has begun.",
+                name, reply.from(), reply.term());
+    }
 
-private String answer(Message.Request message) {
+    private String answer(Message.Request message) {
         String from = message.from();
         return switch (message) {
             case RequestVote request -> vote(request);
@@ -64,9 +76,12 @@ private String answer(Message.Request message) {
     private String evaluate(Message.Reply message) {
         String from = message.from();
         return switch (message) {
-            case RequestVote.Reply _ when before.role() != RaftRole.CANDIDATE -> Sentence.of("%s hears from %s, and is no candidate any more.", name, from);
-case RequestVote.Reply _ when !before.voters().contains(from) -> Sentence.of("%s hears from %s, which is not among its voters.", name, from);
-case RequestVote.Reply reply -> reply.voteGranted()
+            case RequestVote.Reply _ when before.role() != RaftRole.CANDIDATE ->
+                    Sentence.of("%s hears from %s, and is no candidate any more.", name, from);
+            case RequestVote.Reply _ when !before.voters().contains(from) ->
+                    Sentence.of("%s hears from %s, which is not among its voters.", name, from);
+            case RequestVote.Reply reply ->
+                    reply.voteGranted()
                             ? Sentence.of("%s has the vote of %s.", name, from)
                             : Sentence.of("%s does not get the vote of %s.", name, from);
             case PreVote.Reply reply ->
@@ -74,33 +89,44 @@ case RequestVote.Reply reply -> reply.voteGranted()
                             ? Sentence.of("%s would get the vote of %s%s.", name, from, election())
                             : Sentence.of("%s would not get the vote of %s.", name, from);
             case AppendEntries.Reply reply -> acknowledgement(reply);
-case InstallSnapshot.Reply _ ->
+            case InstallSnapshot.Reply _ ->
                     Sentence.of("%s learns that %s has a part of the snapshot.", name, from);
             case ReadIndex.Reply reply ->
-                    Sentence.of("%s may serve a read once it has applied index %s.", name, reply.readIndex());
+                    Sentence.of(
+                            "%s may serve a read once it has applied index %s.",
+                            name, reply.readIndex());
         };
     }
 
     // A reply does not say why it rejects, and what its hint means is the design's affair.
-private String acknowledgement(AppendEntries.Reply reply) {
-if (!reply.success()) {
-return Sentence.of("%s hears that %s has rejected a request.", name, reply.from());
-}
-return reply.matchIndex() == 0 ? Sentence.of("%s hears that %s follows it.", name, reply.from()) : Sentence.of("%s hears that %s has its log up to index %s.", name, reply.from(), reply.matchIndex());
-}
+    private String acknowledgement(AppendEntries.Reply reply) {
+        if (!reply.success()) {
+            return Sentence.of("%s hears that %s has rejected a request.", name, reply.from());
+        }
+        return reply.matchIndex() == 0
+                ? Sentence.of("%s hears that %s follows it.", name, reply.from())
+                : Sentence.of(
+                        "%s hears that %s has its log up to index %s.",
+                        name, reply.from(), reply.matchIndex());
+    }
 
-private String vote(RequestVote request) {
+    private String vote(RequestVote request) {
         String candidate = request.candidateId();
         if (move.answer().orElse(false)) {
-            return Sentence.of("%s gives its vote to %s in term %s.", name, candidate, after.term());
+            return Sentence.of(
+                    "%s gives its vote to %s in term %s.", name, candidate, after.term());
         }
         if (move.answer().isEmpty() || move.breach().isPresent()) {
             return Sentence.of("%s gives no vote to %s in term %s.", name, candidate, after.term());
         }
-        String reason = after.votedFor().isEmpty() || after.votedFor().equals(candidate)
+        String reason =
+                after.votedFor().isEmpty() || after.votedFor().equals(candidate)
                         ? "its own log is more up-to-date"
-                        : Sentence.of("it has voted for %s", after.votedFor().equals(name) ? "itself" : after.votedFor());
-        return Sentence.of("%s denies its vote to %s in term %s: %s.", name, candidate, after.term(), reason);
+                        : Sentence.of(
+                                "it has voted for %s",
+                                after.votedFor().equals(name) ? "itself" : after.votedFor());
+        return Sentence.of(
+                "%s denies its vote to %s in term %s: %s.", name, candidate, after.term(), reason);
     }
 
     private String entries(AppendEntries request) {
@@ -108,18 +134,22 @@ private String vote(RequestVote request) {
         long prev = request.prevLogIndex();
         boolean lacksPrevious = !after.has(prev, request.prevLogTerm());
         if (move.breach().isPresent() || (lacksPrevious && move.answer().isEmpty())) {
-            return Sentence.of("%s hears from %s, the leader of term %s: after index %s of term %s come entries up to index %s. Its commit index is %s.", 
-                            name,
-                            leader,
-                            request.term(),
-                            prev,
-                            request.prevLogTerm(),
-                            prev + request.entries().size(),
-                            request.leaderCommit());
+            return Sentence.of(
+                    "%s hears from %s, the leader of term %s: after index %s of term %s come"
+                            + " entries up to index %s. Its commit index is %s.",
+                    name,
+                    leader,
+                    request.term(),
+                    prev,
+                    request.prevLogTerm(),
+                    prev + request.entries().size(),
+                    request.leaderCommit());
         }
         if (lacksPrevious) {
-            return Sentence.of("%s hears %s, the leader of term %s. It rejects the request, because it"
-                            + " has no entry of term %s at index %s.", name, leader, after.term(), request.prevLogTerm(), prev);
+            return Sentence.of(
+                    "%s hears %s, the leader of term %s. It rejects the request, because it"
+                            + " has no entry of term %s at index %s.",
+                    name, leader, after.term(), request.prevLogTerm(), prev);
         }
         if (request.entries().isEmpty()) {
             return Sentence.of("%s hears %s, the leader of term %s.", name, leader, after.term());
@@ -130,15 +160,19 @@ private String vote(RequestVote request) {
             return Sentence.of("%s gets %s from %s, and has that already.", name, range, leader);
         }
         String added = range(same + 1, after.lastIndex());
-return same < before.lastIndex()
-                ? Sentence.of("%s deletes its log from index %s on. Then it appends %s from %s.", name, same + 1, added, leader)
+        return same < before.lastIndex()
+                ? Sentence.of(
+                        "%s deletes its log from index %s on. Then it appends %s from %s.",
+                        name, same + 1, added, leader)
                 : Sentence.of("%s appends %s from %s.", name, added, leader);
     }
 
     private String snapshot(InstallSnapshot request) {
         long index = request.lastIncludedIndex();
         String gets =
-                Sentence.of("%s gets a snapshot up to index %s of term %s from %s", name, index, request.lastIncludedTerm(), request.from());
+                Sentence.of(
+                        "%s gets a snapshot up to index %s of term %s from %s",
+                        name, index, request.lastIncludedTerm(), request.from());
         if (before.has(index, request.lastIncludedTerm())) {
             return gets + ", and has that entry already.";
         }
@@ -151,7 +185,8 @@ return same < before.lastIndex()
 
     private String election() {
         return after.role() == RaftRole.CANDIDATE && after.term() > before.term()
-                ? Sentence.of(", so it starts an election in term %s and votes for itself", after.term())
+                ? Sentence.of(
+                        ", so it starts an election in term %s and votes for itself", after.term())
                 : "";
     }
 }

@@ -27,13 +27,13 @@ final class Move {
     final Snapshot snapshot;
     final long lastIndex;
     final long lastTerm;
-final long commitIndex;
-final long applied; // some of that may wait for the disk
+    final long commitIndex;
+    final long applied; // some of that may wait for the disk
     final boolean hadPrevious; // the entry before those of a received AppendEntries
     final boolean hadConflict; // with that entry, or with one of the received ones
     final List<OutgoingMessage> sent = new ArrayList<>(); // some may still wait for the disk
     long compactedUpTo; // what the host has asked for in this step, or 0
-private Optional<String> breach = Optional.empty();
+    private Optional<String> breach = Optional.empty();
 
     /// Notes how `raft` stands before `step`.
     Move(RaftCore raft, ClusterStep step) {
@@ -50,8 +50,8 @@ private Optional<String> breach = Optional.empty();
         this.snapshot = log.snapshot();
         this.lastIndex = log.lastIndex();
         this.lastTerm = log.lastTerm();
-this.commitIndex = raft.commitIndex();
-this.applied = activity().map(RaftDriver.Activity::applied).orElse(commitIndex);
+        this.commitIndex = raft.commitIndex();
+        this.applied = activity().map(RaftDriver.Activity::applied).orElse(commitIndex);
         Optional<AppendEntries> entries = received(AppendEntries.class);
         this.hadPrevious = entries.filter(m -> has(m.prevLogIndex(), m.prevLogTerm())).isPresent();
         this.hadConflict = entries.filter(this::conflicts).isPresent();

@@ -28,15 +28,23 @@ final class Narrator {
                     case ClusterStep.Wake _, ClusterStep.Tick _ -> wake();
                     case ClusterStep.Deliver deliver ->
                             new MessageNarrator(before, after, move).tell(deliver.message());
-                    case ClusterStep.Sync _ -> Sentence.of("%s has stored on disk what it had to.", name);
+                    case ClusterStep.Sync _ ->
+                            Sentence.of("%s has stored on disk what it had to.", name);
                     case ClusterStep.Crash _ -> crash();
-                    case ClusterStep.Restart _ -> Sentence.of("%s starts again, with what is on its disk.", name);
-                    case ClusterStep.ReplaceDisk _ -> Sentence.of("%s starts again with an empty disk.", name);
+                    case ClusterStep.Restart _ ->
+                            Sentence.of("%s starts again, with what is on its disk.", name);
+                    case ClusterStep.ReplaceDisk _ ->
+                            Sentence.of("%s starts again with an empty disk.", name);
                     case ClusterStep.Append _ -> append();
-                    case ClusterStep.Read _ -> Sentence.of("A client asks %s for the log's length.", name);
-                    case ClusterStep.SaveState _ -> Sentence.of("The host of %s stores the state after index %s.", name, before.commitIndex());
-case ClusterStep.TakeSnapshot _ -> snapshot();
-                    case ClusterStep.AddVoter add -> order(Sentence.of("add the voter %s", add.voter()));
+                    case ClusterStep.Read _ ->
+                            Sentence.of("A client asks %s for the log's length.", name);
+                    case ClusterStep.SaveState _ ->
+                            Sentence.of(
+                                    "The host of %s stores the state after index %s.",
+                                    name, before.commitIndex());
+                    case ClusterStep.TakeSnapshot _ -> snapshot();
+                    case ClusterStep.AddVoter add ->
+                            order(Sentence.of("add the voter %s", add.voter()));
                     case ClusterStep.RemoveVoter remove ->
                             order(Sentence.of("remove the voter %s", remove.voter()));
                     case ClusterStep.Transfer transfer ->
@@ -57,9 +65,13 @@ case ClusterStep.TakeSnapshot _ -> snapshot();
         }
         return switch (after.role()) {
             case PRE_CANDIDATE ->
-                    Sentence.of("%s hears no leader. It asks whether it would win an election.", name);
+                    Sentence.of(
+                            "%s hears no leader. It asks whether it would win an election.", name);
             case CANDIDATE, LEADER ->
-                    Sentence.of("%s hears no leader. It starts an election in term %s and votes for itself.", name, after.term());
+                    Sentence.of(
+                            "%s hears no leader. It starts an election in term %s and votes for"
+                                    + " itself.",
+                            name, after.term());
             case FOLLOWER ->
                     Sentence.of("%s hears no leader.", name)
                             + (move.sent.isEmpty() ? " It starts no election." : "");
@@ -67,34 +79,46 @@ case ClusterStep.TakeSnapshot _ -> snapshot();
     }
 
     private String load() {
-if (!move.sent(InstallSnapshot.class).isEmpty()) {
-return "its snapshot";
-}
-return move.sent(AppendEntries.class).stream().allMatch(one -> one.entries().isEmpty()) ? "heartbeats" : "entries";
-}
+        if (!move.sent(InstallSnapshot.class).isEmpty()) {
+            return "its snapshot";
+        }
+        return move.sent(AppendEntries.class).stream().allMatch(one -> one.entries().isEmpty())
+                ? "heartbeats"
+                : "entries";
+    }
 
-private String crash() {
+    private String crash() {
         return after.lastIndex() < before.lastIndex()
-                ? Sentence.of("%s crashes. Its log from index %s on was not on its disk and is lost.", name, after.lastIndex() + 1)
+                ? Sentence.of(
+                        "%s crashes. Its log from index %s on was not on its disk and is lost.",
+                        name, after.lastIndex() + 1)
                 : Sentence.of("%s crashes.", name);
     }
 
     private String append() {
         if (after.lastIndex() == before.lastIndex()) {
-            return Sentence.of("A client asks %s to append a value. %s rejects the request.", name, name);
+            return Sentence.of(
+                    "A client asks %s to append a value. %s rejects the request.", name, name);
         }
         LogEntry last = after.entries().getLast();
-        return Sentence.of("A client asks %s to append %s. It gets index %s.", name, ServerView.word(last), last.index());
+        return Sentence.of(
+                "A client asks %s to append %s. It gets index %s.",
+                name, ServerView.word(last), last.index());
     }
 
     private String snapshot() {
-if (move.compactedUpTo == 0) {
-return Sentence.of("%s has nothing new to take a snapshot of.", name);
-}
-return Sentence.of(after.discarded() == move.compactedUpTo ? "%s replaces its log up to index %s by a snapshot." : "%s is told to compact its log up to index %s.", name, move.compactedUpTo);
-}
+        if (move.compactedUpTo == 0) {
+            return Sentence.of("%s has nothing new to take a snapshot of.", name);
+        }
+        return Sentence.of(
+                after.discarded() == move.compactedUpTo
+                        ? "%s replaces its log up to index %s by a snapshot."
+                        : "%s is told to compact its log up to index %s.",
+                name,
+                move.compactedUpTo);
+    }
 
-private String order(String what) {
+    private String order(String what) {
         String told = Sentence.of("An operator tells %s to %s.", name, what);
         return before.leads() ? told : told + " It is not the leader, and rejects the request.";
     }
@@ -106,7 +130,9 @@ private String order(String what) {
         boolean isFair = move.breach().isEmpty();
         if (after.leads() && (!before.leads() || after.term() > before.term())) {
             sentences.add(
-                    Sentence.of("%s%s leads term %s.", isFair ? "That is a majority: " : "", name, after.term()));
+                    Sentence.of(
+                            "%s%s leads term %s.",
+                            isFair ? "That is a majority: " : "", name, after.term()));
             if (after.lastIndex() > before.lastIndex()) {
                 sentences.add(Sentence.of("It appends a blank at index %s.", after.lastIndex()));
             }
@@ -119,8 +145,12 @@ private String order(String what) {
                     !isFair
                             ? Sentence.of("%s commits index %s.", name, after.commitIndex())
                             : after.leads()
-                                    ? Sentence.of("A majority has index %s, so it is committed.", after.commitIndex())
-                                    : Sentence.of("%s learns that index %s is committed.", name, after.commitIndex()));
+                                    ? Sentence.of(
+                                            "A majority has index %s, so it is committed.",
+                                            after.commitIndex())
+                                    : Sentence.of(
+                                            "%s learns that index %s is committed.",
+                                            name, after.commitIndex()));
         }
     }
 }

@@ -88,7 +88,11 @@ final class Nemesis {
             case SPLIT -> scheduler.cutOff(Set.copyOf(List.of(server, anyServer())));
             case CONNECT -> scheduler.cutOff(Set.of());
             case WAKE -> scheduler.perform(new ClusterStep.Wake(anyServer()));
-            case SNAPSHOT -> scheduler.perform(cluster.server(server).countsTicks() && random.nextInt(3) == 0 ? new ClusterStep.SaveState(server) : new ClusterStep.TakeSnapshot(server));
+            case SNAPSHOT ->
+                    scheduler.perform(
+                            cluster.server(server).countsTicks() && random.nextInt(3) == 0
+                                    ? new ClusterStep.SaveState(server)
+                                    : new ClusterStep.TakeSnapshot(server));
             case TRANSFER -> scheduler.perform(new ClusterStep.Transfer(server, anyServer()));
             case CHANGE_VOTERS -> changeVoters(anyLeader().orElse(server));
         }

@@ -29,9 +29,9 @@ final class Plays {
             case LOG_REPAIR -> all.put("backing-up", play(subject, 3, 3, Plays::backUp));
             case OLD_ENTRIES -> all.put("single-voter", play(subject, 1, 1, Plays::appendOnce));
             case MEMBERSHIP -> {
-all.put("needed-newcomer", play(subject, 2, 1, Plays::needNewcomer));
-all.put("removed-voter", play(subject, 3, 3, Plays::remove));
-}
+                all.put("needed-newcomer", play(subject, 2, 1, Plays::needNewcomer));
+                all.put("removed-voter", play(subject, 3, 3, Plays::remove));
+            }
             case RETURNING_VOTER -> {
                 all.put("empty-disk", play(subject, 3, 3, Plays::returnEmpty));
                 all.put("earlier-stay", play(subject, 3, 3, Plays::returnOnce));
@@ -41,7 +41,7 @@ all.put("removed-voter", play(subject, 3, 3, Plays::remove));
             case SEND_SNAPSHOTS -> {
                 all.put("far-behind", play(subject, 3, 3, Plays::fallBehindASnapshot));
                 all.put("empty-disk", play(subject, 3, 3, Plays::returnEmpty));
-all.put("return-to-a-snapshot", play(subject, 3, 3, Plays::returnToASnapshot));
+                all.put("return-to-a-snapshot", play(subject, 3, 3, Plays::returnToASnapshot));
             }
             case NEW_LEADERS, CRASHES -> {}
         }
@@ -96,18 +96,18 @@ all.put("return-to-a-snapshot", play(subject, 3, 3, Plays::returnToASnapshot));
     }
 
     private void remove() {
-elect();
-commitOn("a");
-race.perform(new ClusterStep.RemoveVoter("a", "c"));
-commitOn("a");
-race.settle("a");
-}
+        elect();
+        commitOn("a");
+        race.perform(new ClusterStep.RemoveVoter("a", "c"));
+        commitOn("a");
+        race.settle("a");
+    }
 
-private void returnEmpty() {
-elect();
-if (removeAndEmpty()) {
-race.lastFrom("c").ifPresent(race::deliver); // was on its way at the removal
-race.perform(new ClusterStep.AddVoter("a", "c"));
+    private void returnEmpty() {
+        elect();
+        if (removeAndEmpty()) {
+            race.lastFrom("c").ifPresent(race::deliver); // was on its way at the removal
+            race.perform(new ClusterStep.AddVoter("a", "c"));
             race.settle("a");
         }
     }
@@ -172,7 +172,9 @@ race.perform(new ClusterStep.AddVoter("a", "c"));
 
     private void returnToASnapshot() {
         elect();
-        appendAndCompact(); append("a", 2); returnEmpty();
+        appendAndCompact();
+        append("a", 2);
+        returnEmpty();
     }
 
     private void appendAndCompact() {

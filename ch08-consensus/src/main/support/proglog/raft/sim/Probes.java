@@ -51,7 +51,7 @@ final class Probes {
         probe("lasting-vote").asks("b", 1).entries("b", 1, 0, 0, 0).asks("c", 1);
         probe("lost-election").wake().entries("b", 1, 0, 0, 0).asks("c", 1).ticks().wake();
         probe("vote-after-losing").wake().entries("b", 1, 0, 0, 0).yes("c", 1);
-probe("late-vote").wake().wake().yes("b", 1).yes("c", 2).ticks();
+        probe("late-vote").wake().wake().yes("b", 1).yes("c", 2).ticks();
         probe("repeated-vote", 5, 5).wake().yes("b", 1).yes("b", 1).wake().yes("c", 2).yes("d", 2);
         probe("half-of-the-votes", 4, 4)
                 .wake()
@@ -70,14 +70,14 @@ probe("late-vote").wake().wake().yes("b", 1).yes("c", 2).ticks();
         Probe refusals = probe("refused-votes").asks("b", 2);
         Probe oldLeader = probe("old-leader").asks("b", 2);
         Probe patience = probe("patience");
-Probe laterTerms = probe("later-terms");
-Probe repeated = probe("repeated-request");
-Probe outvoted = probe("too-few-votes", 5, 5).wake();
+        Probe laterTerms = probe("later-terms");
+        Probe repeated = probe("repeated-request");
+        Probe outvoted = probe("too-few-votes", 5, 5).wake();
         for (int term = 1; term <= 4; term++) {
             refusals.ticks().asks("c", 2);
-laterTerms.ticks().gets(new RequestVote.Reply(10L * term, "b", false));
-repeated.asks("b", 1).ticks();
-outvoted.ticks().yes("b", 1).gets(new RequestVote.Reply(1, "c", false));
+            laterTerms.ticks().gets(new RequestVote.Reply(10L * term, "b", false));
+            repeated.asks("b", 1).ticks();
+            outvoted.ticks().yes("b", 1).gets(new RequestVote.Reply(1, "c", false));
             oldLeader.ticks().entries("c", 1, 0, 0, 0);
             patience.asks("b", term).ticks().entries("b", term, 0, 0, 0).ticks();
         }
@@ -87,13 +87,17 @@ outvoted.ticks().yes("b", 1).gets(new RequestVote.Reply(1, "c", false));
         probe("late-entries").entries("b", 1, 0, 0, 0, 1, 1, 1).entries("b", 1, 0, 0, 0, 1);
         probe("gap").entries("b", 1, 0, 0, 0, 1).entries("b", 1, 2, 1, 3, 1);
         probe("heartbeat-after-a-gap").entries("b", 1, 0, 0, 0, 1).entries("b", 1, 2, 1, 0);
-probe("other-term").entries("b", 1, 0, 0, 0, 1).entries("c", 2, 1, 2, 0);
-probe("no-leader").append().wake().append().entries("b", 1, 0, 0, 0).append();
+        probe("other-term").entries("b", 1, 0, 0, 0, 1).entries("c", 2, 1, 2, 0);
+        probe("no-leader").append().wake().append().entries("b", 1, 0, 0, 0).append();
     }
 
     private void commit() {
         probe("commit-ahead").entries("b", 1, 0, 0, 3, 1).entries("b", 1, 2, 1, 3, 1).ticks();
-probe("unproven-entries").entries("b", 1, 0, 0, 0, 1, 1).entries("b", 1, 3, 1, 2).entries("b", 1, 1, 1, 2).ticks();
+        probe("unproven-entries")
+                .entries("b", 1, 0, 0, 0, 1, 1)
+                .entries("b", 1, 3, 1, 2)
+                .entries("b", 1, 1, 1, 2)
+                .ticks();
         probe("late-commit")
                 .entries("b", 1, 0, 0, 2, 1, 1)
                 .entries("b", 1, 2, 1, 1)
@@ -141,8 +145,15 @@ probe("unproven-entries").entries("b", 1, 0, 0, 0, 1, 1).entries("b", 1, 3, 1, 2
             probe.entries("c", 2, 0, 0, 0, 2).wake().yes("d", 3).yes("e", 3).append();
             probe.has("d", 3, 2).has("b", 1, 2);
         }
-        probe("hint").wake().yes("b", 1).append().append().gets(new AppendEntries.Reply(1, "b", false, 1, 0)).append().ticks();
-Probe patience = probe("rejected-heartbeats");
+        probe("hint")
+                .wake()
+                .yes("b", 1)
+                .append()
+                .append()
+                .gets(new AppendEntries.Reply(1, "b", false, 1, 0))
+                .append()
+                .ticks();
+        Probe patience = probe("rejected-heartbeats");
         for (int i = 0; i < 4; i++) {
             patience.ticks().entries("b", 2, 5, 1, 5);
         }

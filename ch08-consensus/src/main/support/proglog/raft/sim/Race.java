@@ -63,8 +63,10 @@ final class Race {
         if (scope == Milestone.ELECTIONS) {
             all.put("split-votes", new SplitVotes(subject));
         }
-        all.put("overtaking", new Plot(setup(subject, 0, 3, ALL_ENTRIES), Misfortune.OVERTAKING, Race::overtake));
-all.put("reversed", plot(subject, 3, ONE_ENTRY, Misfortune.OVERTAKING));
+        all.put(
+                "overtaking",
+                new Plot(setup(subject, 0, 3, ALL_ENTRIES), Misfortune.OVERTAKING, Race::overtake));
+        all.put("reversed", plot(subject, 3, ONE_ENTRY, Misfortune.OVERTAKING));
         all.put("duplicates", plot(subject, 5, TWO_ENTRIES, Misfortune.DUPLICATES));
         all.put("late-copies", plot(subject, 4, TWO_ENTRIES, Misfortune.LATE_COPIES));
         if (scope.includes(Milestone.CRASHES)) {
@@ -156,22 +158,22 @@ all.put("reversed", plot(subject, 3, ONE_ENTRY, Misfortune.OVERTAKING));
     }
 
     // Two requests are on their way to each server: first for votes, and then with entries.
-private void overtake() {
-perform(new ClusterStep.Wake("a"));
-settle("a");
-for (int i = 0; i < 2; i++) {
-int before = underWay.size();
-append("a", 1);
-if (underWay.size() == before) {
-perform(new ClusterStep.Wake("a"));
-}
-}
-for (int round = 0; round < MOST_ROUNDS; round++) {
-deliverRound();
-}
-}
+    private void overtake() {
+        perform(new ClusterStep.Wake("a"));
+        settle("a");
+        for (int i = 0; i < 2; i++) {
+            int before = underWay.size();
+            append("a", 1);
+            if (underWay.size() == before) {
+                perform(new ClusterStep.Wake("a"));
+            }
+        }
+        for (int round = 0; round < MOST_ROUNDS; round++) {
+            deliverRound();
+        }
+    }
 
-private void grow(int values) {
+    private void grow(int values) {
         settle("a");
         append("a", values);
     }

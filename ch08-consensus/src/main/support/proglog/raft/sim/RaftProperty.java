@@ -28,7 +28,7 @@ public enum RaftProperty {
                     + " every voter applies them"),
     NO_FAILURE("Robustness", "no server fails by itself"),
     FIGURE_2("Figure 2", "each step of a server follows the rules of the paper's figure 2"),
-ECONOMY("Economy", "on a calm network, a cluster stays within the lesson's budgets");
+    ECONOMY("Economy", "on a calm network, a cluster stays within the lesson's budgets");
 
     private final String title;
     private final String sentence;

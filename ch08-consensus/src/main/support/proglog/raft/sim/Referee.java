@@ -27,8 +27,8 @@ final class Referee {
     private final ReplicationRules replication;
     private final SnapshotRules snapshots = new SnapshotRules();
     private final SendingRules sending = new SendingRules();
-private final ApplyRule applying = new ApplyRule();
-private final TimerRules timers = new TimerRules();
+    private final ApplyRule applying = new ApplyRule();
+    private final TimerRules timers = new TimerRules();
     private final List<OutgoingMessage> released = new ArrayList<>(); // were sent in earlier steps
 
     Referee(Milestone scope, SimulatedDisk disk) {
@@ -44,7 +44,8 @@ private final TimerRules timers = new TimerRules();
             if (!released.remove(message)) {
                 move.sent.add(message);
             }
-            if (scope.includes(Milestone.CRASHES) || isAboutAWrittenVote(message, move)) { checkPromise(message, move);
+            if (scope.includes(Milestone.CRASHES) || isAboutAWrittenVote(message, move)) {
+                checkPromise(message, move);
             }
         }
         for (OutgoingMessage message : output.messagesOnceStored()) {
@@ -55,15 +56,16 @@ private final TimerRules timers = new TimerRules();
     }
 
     // A vote that is not written at all breaks a rule with better words.
-private static boolean isAboutAWrittenVote(OutgoingMessage sent, Move move) {
-return sent.message().term() == move.raft.currentTerm() && switch (sent.message()) {
-case RequestVote request -> move.raft.votedFor().equals(request.from());
-case RequestVote.Reply _ -> move.raft.votedFor().equals(sent.to());
-default -> false;
-};
-}
+    private static boolean isAboutAWrittenVote(OutgoingMessage sent, Move move) {
+        return sent.message().term() == move.raft.currentTerm()
+                && switch (sent.message()) {
+                    case RequestVote request -> move.raft.votedFor().equals(request.from());
+                    case RequestVote.Reply _ -> move.raft.votedFor().equals(sent.to());
+                    default -> false;
+                };
+    }
 
-/// The disk has `output`, so the messages that waited for it are in the next one.
+    /// The disk has `output`, so the messages that waited for it are in the next one.
     void stored(Output output, String server) {
         output.messagesOnceStored().stream()
                 .filter(message -> !message.to().equals(server))
@@ -116,8 +118,10 @@ default -> false;
         move.activity().ifPresent(seen -> snapshots.judge(move, seen, elections.hasWon()));
         replication.judge(move, elections.hasWon());
         move.activity().ifPresent(activity -> timers.judge(move, activity, elections.hasWon()));
-move.activity().ifPresent(_ -> sending.judge(move));
-move.activity().filter(_ -> scope.includes(Milestone.COMMIT)).ifPresent(activity -> applying.judge(move, activity));
+        move.activity().ifPresent(_ -> sending.judge(move));
+        move.activity()
+                .filter(_ -> scope.includes(Milestone.COMMIT))
+                .ifPresent(activity -> applying.judge(move, activity));
     }
 
     private static void checkTerm(Move move) {

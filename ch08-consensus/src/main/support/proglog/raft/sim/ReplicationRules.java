@@ -37,7 +37,11 @@ final class ReplicationRules {
                 .ifPresent(request -> committed = Math.max(committed, request.lastIncludedIndex()));
         committed = Math.max(committed, log.snapshot().lastIncludedIndex());
         long onMajority =
-                hasWon ? Math.max(Math.min(move.lastIndex, onMajority(move.voters, move)), onMajority(voters(log), move)) : 0;
+                hasWon
+                        ? Math.max(
+                                Math.min(move.lastIndex, onMajority(move.voters, move)),
+                                onMajority(voters(log), move))
+                        : 0;
         if (onMajority > committed
                 && (log.termAt(onMajority) == term || !scope.includes(Milestone.OLD_ENTRIES))) {
             committed = onMajority;

@@ -63,13 +63,15 @@ final class SafetyProperties {
             if (first != null && !first.equals(here)) {
                 throw new PropertyViolation(
                         RaftProperty.LOG_MATCHING,
-                        Sentence.of("%s has %s at index %s after an entry of term %s; another log has %s there, after one of term %s.", 
-                                        raft.id(),
-                                        ServerView.describe(entry),
-                                        entry.index(),
-                                        prevTerm,
-                                        ServerView.describe(first.entry()),
-                                        first.prevTerm()));
+                        Sentence.of(
+                                "%s has %s at index %s after an entry of term %s; another log has"
+                                        + " %s there, after one of term %s.",
+                                raft.id(),
+                                ServerView.describe(entry),
+                                entry.index(),
+                                prevTerm,
+                                ServerView.describe(first.entry()),
+                                first.prevTerm()));
             }
         }
     }
@@ -84,7 +86,9 @@ final class SafetyProperties {
                 || (!changed.isEmpty() && changed.getFirst().index() <= before.lastIndex())) {
             throw new PropertyViolation(
                     RaftProperty.LEADER_APPEND_ONLY,
-                    Sentence.of("%s leads term %s and changes entries that it had already.", raft.id(), term));
+                    Sentence.of(
+                            "%s leads term %s and changes entries that it had already.",
+                            raft.id(), term));
         }
     }
 
@@ -94,7 +98,9 @@ final class SafetyProperties {
         if (other != null) {
             throw new PropertyViolation(
                     RaftProperty.ELECTION_SAFETY,
-                    Sentence.of("%s wins the election of term %s, which %s has won before.", raft.id(), term, other));
+                    Sentence.of(
+                            "%s wins the election of term %s, which %s has won before.",
+                            raft.id(), term, other));
         }
         int last = committed.size() - 1;
         while (last >= 0 && committed.get(last).inTerm() >= term) {
@@ -104,12 +110,14 @@ final class SafetyProperties {
             LogEntry missing = committed.get(last).entry();
             throw new PropertyViolation(
                     RaftProperty.LEADER_COMPLETENESS,
-                    Sentence.of("%s leads term %s without %s at index %s, which was committed in term %s.", 
-                                    raft.id(),
-                                    term,
-                                    ServerView.describe(missing),
-                                    missing.index(),
-                                    committed.get(last).inTerm()));
+                    Sentence.of(
+                            "%s leads term %s without %s at index %s, which was committed in term"
+                                    + " %s.",
+                            raft.id(),
+                            term,
+                            ServerView.describe(missing),
+                            missing.index(),
+                            committed.get(last).inTerm()));
         }
     }
 

@@ -11,8 +11,8 @@ interface Script {
     /// The story of a script that does not fail.
     Story story();
 
-/// The story of what [#run] has returned.
-default Story story(FailedRun failure) {
-return Story.of(failure);
-}
+    /// The story of what [#run] has returned.
+    default Story story(FailedRun failure) {
+        return Story.of(failure);
+    }
 }

@@ -128,7 +128,7 @@ final class SimulatedCluster {
             case ClusterStep.Append _ -> server.clients().append(raft);
             case ClusterStep.Read _ -> server.clients().read(raft);
             case ClusterStep.SaveState _ -> server.saveState();
-case ClusterStep.TakeSnapshot _ -> server.takeSnapshot();
+            case ClusterStep.TakeSnapshot _ -> server.takeSnapshot();
             case ClusterStep.AddVoter add -> raft.addVoter(add.voter());
             case ClusterStep.RemoveVoter remove -> raft.removeVoter(remove.voter());
             case ClusterStep.Transfer transfer -> raft.transferLeadership(transfer.target());

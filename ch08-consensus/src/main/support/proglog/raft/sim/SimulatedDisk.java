@@ -42,10 +42,10 @@ final class SimulatedDisk {
     }
 
     Snapshot snapshot() {
-return snapshot;
-}
+        return snapshot;
+    }
 
-long term() {
+    long term() {
         return currentTerm;
     }
 

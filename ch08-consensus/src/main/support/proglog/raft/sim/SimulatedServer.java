@@ -66,7 +66,7 @@ final class SimulatedServer {
 
     private RaftCore start() {
         starts++;
-String id = String.valueOf(name.toCharArray()); // not the object that the voters have
+        String id = String.valueOf(name.toCharArray()); // not the object that the voters have
         long seed = setup.seed() * 31 + name.hashCode() * 1009L + starts;
         return setup.subject()
                 .factory()
@@ -171,27 +171,27 @@ String id = String.valueOf(name.toCharArray()); // not the object that the voter
     }
 
     void saveState() {
-if (raft.takesSnapshots() && lastApplied > discarded()) {
-disk.compact(raft.snapshot(lastApplied, applied.state(lastApplied).toBytes()));
-}
-}
+        if (raft.takesSnapshots() && lastApplied > discarded()) {
+            disk.compact(raft.snapshot(lastApplied, applied.state(lastApplied).toBytes()));
+        }
+    }
 
-// A real host compacts at its last snapshot but one, and restarts from the last.
-void takeSnapshot() {
-Snapshot earlier = disk.snapshot();
-saveState();
-Snapshot chosen = earlier.lastIncludedIndex() > discarded() ? earlier : disk.snapshot();
-if (chosen.lastIncludedIndex() > discarded()) {
-move.ifPresent(now -> now.compactedUpTo = chosen.lastIncludedIndex());
-raft.compact(chosen);
-}
-}
+    // A real host compacts at its last snapshot but one, and restarts from the last.
+    void takeSnapshot() {
+        Snapshot earlier = disk.snapshot();
+        saveState();
+        Snapshot chosen = earlier.lastIncludedIndex() > discarded() ? earlier : disk.snapshot();
+        if (chosen.lastIncludedIndex() > discarded()) {
+            move.ifPresent(now -> now.compactedUpTo = chosen.lastIncludedIndex());
+            raft.compact(chosen);
+        }
+    }
 
-private long discarded() {
-return raft.log().snapshot().lastIncludedIndex();
-}
+    private long discarded() {
+        return raft.log().snapshot().lastIncludedIndex();
+    }
 
-/// A step is about to happen.
+    /// A step is about to happen.
     void begin(ClusterStep step) {
         move = isRefereed ? Optional.of(new Move(raft, step)) : Optional.empty();
     }

@@ -93,16 +93,16 @@ public final class Simulator {
         Map<String, Script> all = new LinkedHashMap<>(Probes.of(subject));
         all.putAll(Plays.of(subject));
         all.putAll(Race.of(subject));
-all.putAll(Succession.of(subject));
-all.putAll(Costs.of(subject));
+        all.putAll(Succession.of(subject));
+        all.putAll(Costs.of(subject));
         return all;
     }
 
     private static Optional<Run> failureOf(String name, Script script) {
-return script.run().map(failure -> new Run(name, script.story(failure)));
-}
+        return script.run().map(failure -> new Run(name, script.story(failure)));
+    }
 
-private static Run told(String name, FailedRun failure) {
+    private static Run told(String name, FailedRun failure) {
         return new Run(name, Story.of(failure));
     }
 

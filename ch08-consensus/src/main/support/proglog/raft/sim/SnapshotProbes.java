@@ -54,9 +54,22 @@ final class SnapshotProbes {
                 .restart()
                 .entries("b", 1, 3, 1, 3)
                 .wake();
-        probe("earlier-state").entries("b", 1, 0, 0, 1, 1).then(new ClusterStep.SaveState("a")).entries("b", 1, 1, 1, 3, 1, 1).then(COMPACT).entries("b", 1, 3, 1, 4, 1).restart().entries("b", 1, 4, 1, 4);
-probe("leader-after-a-snapshot").entries("b", 1, 0, 0, 2, 1, 1, 1).then(COMPACT).wake().yes("b", 2).append().ticks();
-probe("overlap")
+        probe("earlier-state")
+                .entries("b", 1, 0, 0, 1, 1)
+                .then(new ClusterStep.SaveState("a"))
+                .entries("b", 1, 1, 1, 3, 1, 1)
+                .then(COMPACT)
+                .entries("b", 1, 3, 1, 4, 1)
+                .restart()
+                .entries("b", 1, 4, 1, 4);
+        probe("leader-after-a-snapshot")
+                .entries("b", 1, 0, 0, 2, 1, 1, 1)
+                .then(COMPACT)
+                .wake()
+                .yes("b", 2)
+                .append()
+                .ticks();
+        probe("overlap")
                 .entries("b", 1, 0, 0, 3, 1, 1, 1)
                 .then(COMPACT)
                 .entries("b", 1, 1, 1, 3, 1, 1, 1)

@@ -25,7 +25,9 @@ record Story(
         List<StoryFrame> frames,
         int faultless,
         Optional<PropertyViolation> violation,
-        List<ServerView> end, int prelude, String epilogue) {
+        List<ServerView> end,
+        int prelude,
+        String epilogue) {
 
     static final int TOLD = 40; // steps of a run in which nothing is wrong
 
@@ -53,17 +55,24 @@ record Story(
             told += steps.get(end).isQuiet() ? 0 : 1;
         }
         int untold = told(steps.subList(end, steps.size()));
-return of(setup, steps.subList(0, end)).endingWith(untold == 0 ? "" : "The run has %s more steps. What follows is the state so far.".formatted(untold));
-}
+        return of(setup, steps.subList(0, end))
+                .endingWith(
+                        untold == 0
+                                ? ""
+                                : "The run has %s more steps. What follows is the state so far."
+                                        .formatted(untold));
+    }
 
-/// This story, told from the frame at `place` on.
-Story from(int place) {
-return new Story(setup, beginning, steps, frames, faultless, violation, end, place, epilogue);
-}
+    /// This story, told from the frame at `place` on.
+    Story from(int place) {
+        return new Story(
+                setup, beginning, steps, frames, faultless, violation, end, place, epilogue);
+    }
 
-Story endingWith(String words) {
-return new Story(setup, beginning, steps, frames, faultless, violation, end, prelude, words);
-}
+    Story endingWith(String words) {
+        return new Story(
+                setup, beginning, steps, frames, faultless, violation, end, prelude, words);
+    }
 
     private static int told(List<TimedStep> steps) {
         return (int) steps.stream().filter(step -> !step.isQuiet()).count();
@@ -107,7 +116,10 @@ return new Story(setup, beginning, steps, frames, faultless, violation, end, pre
                 List.copyOf(steps),
                 withEarlierStays(frames),
                 faultless,
-                violation, views(cluster), 0, "");
+                violation,
+                views(cluster),
+                0,
+                "");
     }
 
     // By identity, since the server may send an equal message from its new disk.

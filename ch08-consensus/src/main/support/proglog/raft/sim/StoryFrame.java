@@ -49,7 +49,7 @@ record StoryFrame(
             case ClusterStep.Append _ -> "append";
             case ClusterStep.Read _ -> "read";
             case ClusterStep.SaveState _ -> "save";
-case ClusterStep.TakeSnapshot _ -> "snapshot";
+            case ClusterStep.TakeSnapshot _ -> "snapshot";
             case ClusterStep.AddVoter add -> "add " + add.voter();
             case ClusterStep.RemoveVoter remove -> "remove " + remove.voter();
             case ClusterStep.Transfer transfer -> "transfer";

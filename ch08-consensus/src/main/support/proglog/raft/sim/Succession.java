@@ -30,25 +30,31 @@ final class Succession {
     private final List<LogEntry> log = new ArrayList<>(); // of the present leader
     private int committed;
     private int appliedByC;
-private long term;
+    private long term;
 
     private Succession(Subject subject, long seed) {
         this.scope = subject.scope();
         this.random = new SplittableRandom(seed + subject.origin().term());
-        List<String> servers = scope.includes(Milestone.MEMBERSHIP) ? SERVERS : SERVERS.subList(0, 3);
+        List<String> servers =
+                scope.includes(Milestone.MEMBERSHIP) ? SERVERS : SERVERS.subList(0, 3);
         this.probe = new Probes.Probe(new Setup(subject, seed, servers, 3, false, 1000, true));
     }
 
     /// The script of the subject's scope, by its name; none before logs can differ.
     static Map<String, Script> of(Subject subject) {
-        return subject.scope().includes(Milestone.LOG_REPAIR) ? Map.of("many-terms", new Runs(subject)) : Map.of();
+        return subject.scope().includes(Milestone.LOG_REPAIR)
+                ? Map.of("many-terms", new Runs(subject))
+                : Map.of();
     }
 
     private record Runs(Subject subject) implements Script {
 
         @Override
         public Optional<FailedRun> run() {
-            return LongStream.range(0, RUNS).mapToObj(seed -> new Succession(subject, seed).script().run()).flatMap(Optional::stream).min(Comparator.comparingInt(failure -> failure.steps().size()));
+            return LongStream.range(0, RUNS)
+                    .mapToObj(seed -> new Succession(subject, seed).script().run())
+                    .flatMap(Optional::stream)
+                    .min(Comparator.comparingInt(failure -> failure.steps().size()));
         }
 
         @Override
@@ -70,7 +76,7 @@ private long term;
     }
 
     private void lead(int common) {
-int known = committed; // a design may skip a request from before its commit index
+        int known = committed; // a design may skip a request from before its commit index
         log.add(new LogEntry(log.size() + 1, term, new LogEntry.Blank()));
         if (random.nextInt(3) > 0) {
             boolean changes = scope.includes(Milestone.MEMBERSHIP);
@@ -79,25 +85,29 @@ int known = committed; // a design may skip a request from before its commit ind
         }
         committed = random.nextInt(3) == 0 ? log.size() : committed;
         int previous = random.nextInt(known, common + 1);
-if (scope.includes(Milestone.SEND_SNAPSHOTS) && committed > 0 && random.nextInt(3) == 0) {
-int index = 1 + random.nextInt(committed);
-sendSnapshot(index);
-previous = Math.max(previous, index);
-}
-probe.gets(after(previous));
-}
+        if (scope.includes(Milestone.SEND_SNAPSHOTS) && committed > 0 && random.nextInt(3) == 0) {
+            int index = 1 + random.nextInt(committed);
+            sendSnapshot(index);
+            previous = Math.max(previous, index);
+        }
+        probe.gets(after(previous));
+    }
 
-// A snapshot holds what some server has applied, so `c` applies it first.
+    // A snapshot holds what some server has applied, so `c` applies it first.
     private void sendSnapshot(int index) {
         probe.then(new ClusterStep.Deliver("c", after(appliedByC))).then(new ClusterStep.Tick("c"));
         appliedByC = committed;
-        var snapshot = new Snapshot(index, termAt(index), votersAt(index), MachineState.EMPTY.toBytes());
+        var snapshot =
+                new Snapshot(index, termAt(index), votersAt(index), MachineState.EMPTY.toBytes());
         probe.gets(new InstallSnapshot(term, "b", snapshot, 0));
     }
 
     private void disturb() {
         if (scope.includes(Milestone.SNAPSHOTS) && random.nextInt(3) > 0) {
-            probe.then(random.nextInt(4) == 0 ? new ClusterStep.SaveState("a") : new ClusterStep.TakeSnapshot("a"));
+            probe.then(
+                    random.nextInt(4) == 0
+                            ? new ClusterStep.SaveState("a")
+                            : new ClusterStep.TakeSnapshot("a"));
         }
         if (scope.includes(Milestone.CRASHES) && random.nextInt(4) == 0) {
             probe.restart();

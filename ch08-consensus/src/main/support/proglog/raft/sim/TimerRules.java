@@ -24,7 +24,7 @@ final class TimerRules {
 
     private final Map<String, Long> sentTicks = new HashMap<>(); // by follower: the last request
     private final Set<String> deniers = new HashSet<>(); // of its last election
-private final CatchUpRule catchUp = new CatchUpRule();
+    private final CatchUpRule catchUp = new CatchUpRule();
     private long begunTicks; // the earliest tick at which the running timeout can have begun
     private long resetTicks; // the latest such tick
     private boolean hadWon;
@@ -41,11 +41,16 @@ private final CatchUpRule catchUp = new CatchUpRule();
                 !runs || move.role != RaftRole.LEADER,
                 "leads, and starts an election. A leader has no election timeout. %s",
                 NO_STEPPING_DOWN);
-        move.received(RequestVote.Reply.class).filter(reply -> reply.term() == move.term && !reply.voteGranted()).ifPresent(reply -> deniers.add(reply.from()));
-boolean hasLost = move.role == RaftRole.CANDIDATE && 2 * deniers.size() >= move.voters.size();
-move.require(!runs || hasLost || move.voters.size() == 1 || now - begunTicks >= ELECTION_TICKS,
+        move.received(RequestVote.Reply.class)
+                .filter(reply -> reply.term() == move.term && !reply.voteGranted())
+                .ifPresent(reply -> deniers.add(reply.from()));
+        boolean hasLost =
+                move.role == RaftRole.CANDIDATE && 2 * deniers.size() >= move.voters.size();
+        move.require(
+                !runs || hasLost || move.voters.size() == 1 || now - begunTicks >= ELECTION_TICKS,
                 "starts an election after only %s ticks. A new timeout of at least %s ticks begins"
-                    + " when a server starts, runs, grants a vote, hears the leader or stops leading.",
+                        + " when a server starts, runs, grants a vote, hears the leader or stops"
+                        + " leading.",
                 now - begunTicks,
                 ELECTION_TICKS);
         move.require(
@@ -55,15 +60,15 @@ move.require(!runs || hasLost || move.voters.size() == 1 || now - begunTicks >= 
                         + " timeout; a request that it rejects does not.",
                 2 * ELECTION_TICKS);
         if (runs || move.role == RaftRole.LEADER || hearsLeaderOrVotes(move)) {
-begunTicks = now;
-resetTicks = now;
-} else if (hadWon || !isVoter) {
-resetTicks = now;
-}
-if (runs) {
-deniers.clear();
-}
-hadWon = hasWon;
+            begunTicks = now;
+            resetTicks = now;
+        } else if (hadWon || !isVoter) {
+            resetTicks = now;
+        }
+        if (runs) {
+            deniers.clear();
+        }
+        hadWon = hasWon;
         checkHeartbeats(move, now);
         catchUp.judge(move, now);
     }

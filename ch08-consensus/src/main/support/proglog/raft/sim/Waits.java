@@ -58,26 +58,33 @@ final class Waits {
             head = Sentence.of("%s, and has committed its whole log.", leads);
         } else if (2 * behind.size() < leader.voters().size()) {
             head =
-                    Sentence.of("%s, and waits for no one: a majority has acknowledged index %s. Yet it has committed only up to index %s.", leads, leader.lastIndex(), leader.commitIndex());
+                    Sentence.of(
+                            "%s, and waits for no one: a majority has acknowledged index %s. Yet it"
+                                    + " has committed only up to index %s.",
+                            leads, leader.lastIndex(), leader.commitIndex());
         } else {
             head =
-                    Sentence.of("%s, and waits for a majority to commit index %s.", leads, leader.lastIndex());
+                    Sentence.of(
+                            "%s, and waits for a majority to commit index %s.",
+                            leads, leader.lastIndex());
         }
         return Stream.concat(Stream.of(head), behind.stream().map(one -> lag(leader, one)));
     }
 
     private String lag(ServerView leader, String follower) {
         long acknowledged = acknowledged(leader, follower);
-        return Sentence.of("%s waits for %s to acknowledge index %s. %s", 
-                        leader.name(),
-                        follower,
-                        acknowledged + 1,
-                        last(leader.name(), follower, leader.term(), AppendEntries.Reply.class)
-                                .map(reply ->
-                                        Sentence.of("The last reply %s, with matchIndex %s.", 
-                                                        reply.success() ? "accepts" : "rejects",
-                                                        reply.matchIndex()))
-                                .orElse("No reply to an AppendEntries has come."));
+        return Sentence.of(
+                "%s waits for %s to acknowledge index %s. %s",
+                leader.name(),
+                follower,
+                acknowledged + 1,
+                last(leader.name(), follower, leader.term(), AppendEntries.Reply.class)
+                        .map(reply ->
+                                Sentence.of(
+                                        "The last reply %s, with matchIndex %s.",
+                                        reply.success() ? "accepts" : "rejects",
+                                        reply.matchIndex()))
+                        .orElse("No reply to an AppendEntries has come."));
     }
 
     private long acknowledged(ServerView leader, String follower) {
@@ -90,15 +97,19 @@ final class Waits {
 
     private String candidate(ServerView candidate) {
         List<String> missing = others(candidate).filter(one -> !hasVoted(one, candidate)).toList();
-        String runs = Sentence.of("%s is a candidate in term %s", candidate.name(), candidate.term());
+        String runs =
+                Sentence.of("%s is a candidate in term %s", candidate.name(), candidate.term());
         if (candidate.role() == RaftRole.PRE_CANDIDATE) {
-            return Sentence.of("%s hears no leader, and waits for the pre-votes of a majority of %s.", candidate.name(), candidate.voters());
+            return Sentence.of(
+                    "%s hears no leader, and waits for the pre-votes of a majority of %s.",
+                    candidate.name(), candidate.voters());
         }
         if (2 * missing.size() < candidate.voters().size()) {
             return runs + ", and waits for no one: it has the votes of a majority.";
         }
         List<String> reasons = missing.stream().map(one -> reason(one, candidate)).toList();
-        return Sentence.of("%s, and waits for the vote of %s.", runs, String.join(", or of ", reasons));
+        return Sentence.of(
+                "%s, and waits for the vote of %s.", runs, String.join(", or of ", reasons));
     }
 
     private boolean hasVoted(String voter, ServerView candidate) {
@@ -117,8 +128,9 @@ final class Waits {
         }
         return voter.votedFor().isEmpty()
                 ? Sentence.of("%s, which has voted for no one", name)
-                : Sentence.of("%s, which has voted for %s", 
-                                name, voter.votedFor().equals(name) ? "itself" : voter.votedFor());
+                : Sentence.of(
+                        "%s, which has voted for %s",
+                        name, voter.votedFor().equals(name) ? "itself" : voter.votedFor());
     }
 
     // Nothing about a server that is no voter, and has nothing to wait for.
@@ -131,9 +143,12 @@ final class Waits {
             return Optional.empty();
         }
         return Optional.of(
-                Sentence.of("%s ", follower.name()) + leader.map(one -> follows(follower, one))
+                Sentence.of("%s ", follower.name())
+                        + leader.map(one -> follows(follower, one))
                                 .orElse(
-                                        Sentence.of("waits for a leader of term %s.", follower.term())));
+                                        Sentence.of(
+                                                "waits for a leader of term %s.",
+                                                follower.term())));
     }
 
     private String follows(ServerView follower, ServerView leader) {
@@ -144,7 +159,9 @@ final class Waits {
             return Sentence.of("waits to hear from %s, the leader.", leader.name());
         }
         if (same < leader.lastIndex()) {
-            return Sentence.of("waits for the entry at index %s. The last request from %s has %s.", same + 1, leader.name(), content(last.get()));
+            return Sentence.of(
+                    "waits for the entry at index %s. The last request from %s has %s.",
+                    same + 1, leader.name(), content(last.get()));
         }
         if (!mustCommit) {
             return Sentence.of("has all entries of %s.", leader.name());
@@ -154,27 +171,34 @@ final class Waits {
         }
         return last.get() instanceof AppendEntries request
                         && request.leaderCommit() > follower.commitIndex()
-                ? Sentence.of("has applied only up to index %s. The last request from %s has %s, and leaderCommit %s.", 
-                                follower.commitIndex(),
-                                leader.name(),
-                                content(request),
-                                request.leaderCommit())
-                : Sentence.of("has all entries, and waits for a commit index above %s from %s.", follower.commitIndex(), leader.name());
+                ? Sentence.of(
+                        "has applied only up to index %s. The last request from %s has %s, and"
+                                + " leaderCommit %s.",
+                        follower.commitIndex(),
+                        leader.name(),
+                        content(request),
+                        request.leaderCommit())
+                : Sentence.of(
+                        "has all entries, and waits for a commit index above %s from %s.",
+                        follower.commitIndex(), leader.name());
     }
 
     private static String content(Message.Request last) {
         return switch (last) {
             case AppendEntries request ->
-                    Sentence.of("%s after index %s of term %s", 
-                                    switch (request.entries().size()) {
-                                        case 0 -> "no entries";
-                                        case 1 -> "one entry";
-                                        default -> request.entries().size() + " entries";
-                                    },
-                                    request.prevLogIndex(),
-                                    request.prevLogTerm());
+                    Sentence.of(
+                            "%s after index %s of term %s",
+                            switch (request.entries().size()) {
+                                case 0 -> "no entries";
+                                case 1 -> "one entry";
+                                default -> request.entries().size() + " entries";
+                            },
+                            request.prevLogIndex(),
+                            request.prevLogTerm());
             case InstallSnapshot request ->
-                    Sentence.of("the bytes from %s on of a snapshot up to index %s", request.offset(), request.lastIncludedIndex());
+                    Sentence.of(
+                            "the bytes from %s on of a snapshot up to index %s",
+                            request.offset(), request.lastIncludedIndex());
             default -> "no entries";
         };
     }

@@ -76,13 +76,13 @@ final class EndingTest {
 
         assertThat(Waits.of(end, steps, Milestone.COMMIT))
                 .containsExactly(
-                        "`a` leads term 2, and waits for no one: a majority has acknowledged index 9."
-                                + " Yet it has committed only up to index 3.",
+                        "`a` leads term 2, and waits for no one: a majority has acknowledged index"
+                                + " 9. Yet it has committed only up to index 3.",
                         "`a` waits for `c` to acknowledge index 5. The last reply rejects, with"
                                 + " matchIndex 4.",
                         "`b` has all entries, and waits for a commit index above 3 from `a`.",
-                        "`c` waits for the entry at index 5. The last request from `a` has no entries"
-                                + " after index 9 of term 2.");
+                        "`c` waits for the entry at index 5. The last request from `a` has no"
+                                + " entries after index 9 of term 2.");
     }
 
     @Test
@@ -99,8 +99,8 @@ final class EndingTest {
                                 List.of(gets("b", new RequestVote(2, "a", 0, 0))),
                                 Milestone.COMMIT))
                 .contains(
-                        "`a` is a candidate in term 2, and waits for the vote of `b`, which has voted"
-                                + " for itself, or of `c`, which has no request.",
+                        "`a` is a candidate in term 2, and waits for the vote of `b`, which has"
+                                + " voted for itself, or of `c`, which has no request.",
                         "`c` waits for a leader of term 2.");
     }
 }

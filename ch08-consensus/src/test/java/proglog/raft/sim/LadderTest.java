@@ -29,7 +29,9 @@ final class LadderTest {
                         run.frames(),
                         STEPS,
                         Optional.of(violation),
-                        run.end(), 0, "");
+                        run.end(),
+                        0,
+                        "");
 
         String drawing = Ladder.draw(story);
 

@@ -61,7 +61,8 @@ public final class Scenes {
         lines.add("The terms in the logs: `a` has 1 2, `b` has 1 2 2, and `c` has 1.");
         candidate.startElection();
         lines.add(
-                "`a` hears no leader, and starts an election in term %s.".formatted(a.currentTerm()));
+                "`a` hears no leader, and starts an election in term %s."
+                        .formatted(a.currentTerm()));
         for (OutgoingMessage sent : sentBy(a)) {
             Message reply = sent.message();
             if (reply instanceof RequestVote request) {

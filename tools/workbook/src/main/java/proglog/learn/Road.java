@@ -63,7 +63,9 @@ record Road(Route route, Progress progress) {
 
     boolean has(Stage stage) {
         if (stage.isOfRaft()) {
-            return route.usesOwnRaft() ? route.map().ownRaft().contains(stage) : stage.isOfGuidedRaft();
+            return route.usesOwnRaft()
+                    ? route.map().ownRaft().contains(stage)
+                    : stage.isOfGuidedRaft();
         }
         String way = route.map().place(stage).way();
         return way.equals(MAIN) || way.equals(name());

@@ -50,7 +50,9 @@ final class Route {
         this.essentialRaft =
                 map
                         .withNeeds(
-                                map.on(CourseMap.MAIN).stream().filter(stage -> !stage.isOfRaft()).toList())
+                                map.on(CourseMap.MAIN).stream()
+                                        .filter(stage -> !stage.isOfRaft())
+                                        .toList())
                         .stream()
                         .filter(Stage::isOfOwnRaft)
                         .toList();

@@ -63,10 +63,7 @@ record StageProgress(Project project, PrintStream out) {
         out.println("side trips (./learn start <stage>; ./learn help tasks has more)");
         for (String trip : map.sideTrips()) {
             if (stages.containsAll(map.on(trip))) { // guided Raft has taken the other's place
-                row(
-                        route,
-                        "   your own Raft",
-                        map.ownRaft());
+                row(route, "   your own Raft", map.ownRaft());
             } else {
                 row(route, "   " + trip, map.on(trip));
             }

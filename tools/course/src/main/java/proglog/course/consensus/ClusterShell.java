@@ -64,7 +64,10 @@ final class ClusterShell {
         try {
             shell.start(ServingNode.FOUNDERS);
         } catch (LogUnavailableException e) {
-            System.err.println(e.getMessage() + ". Is stage replicated-log green? Does another server have the ports? PROGLOG_PORT moves them.");
+            System.err.println(
+                    e.getMessage()
+                            + ". Is stage replicated-log green? Does another server have the ports?"
+                            + " PROGLOG_PORT moves them.");
             System.exit(1);
         }
         IO.println("Type help for the commands.");
@@ -72,7 +75,9 @@ final class ClusterShell {
         for (String line = prompt(in); !line.equals("quit"); line = prompt(in)) {
             try {
                 shell.obey(List.of(line.split("\\s+", -1)));
-            } catch (LogUnavailableException | StatusRuntimeException | IllegalArgumentException e) {
+            } catch (LogUnavailableException
+                    | StatusRuntimeException
+                    | IllegalArgumentException e) {
                 IO.println("failed: " + e.getMessage());
             }
         }
@@ -95,7 +100,8 @@ final class ClusterShell {
             case "read" -> read(rest.isEmpty() ? "1" : String.join(" ", rest));
             case "status" -> nodes.values().forEach(ClusterShell::show);
             case "kill" -> kill(name(rest));
-            case "start" -> start(rest.isEmpty() ? List.copyOf(nodes.keySet()) : List.of(name(rest)));
+            case "start" ->
+                    start(rest.isEmpty() ? List.copyOf(nodes.keySet()) : List.of(name(rest)));
             case "add" -> add(name(rest));
             case "remove" -> remove(name(rest));
             default -> IO.println(HELP);
@@ -108,7 +114,8 @@ final class ClusterShell {
             return atLeader(NodeProcess::name);
         }
         if (!ServingNode.NAMES.contains(word)) {
-            throw new IllegalArgumentException("name one of %s, or leader".formatted(ServingNode.NAMES));
+            throw new IllegalArgumentException(
+                    "name one of %s, or leader".formatted(ServingNode.NAMES));
         }
         return word;
     }
@@ -129,7 +136,13 @@ final class ClusterShell {
         for (NodeProcess node : started) {
             try {
                 String layers = node.response();
-                IO.println("`%s` is process %s, and serves gRPC on %s%s".formatted(node.name(), node.pid(), address(node), layers.isEmpty() ? "" : "; " + layers));
+                IO.println(
+                        "`%s` is process %s, and serves gRPC on %s%s"
+                                .formatted(
+                                        node.name(),
+                                        node.pid(),
+                                        address(node),
+                                        layers.isEmpty() ? "" : "; " + layers));
             } catch (LogUnavailableException e) {
                 failure = Optional.of(e); // the first lines of the others still have to be read
             }
@@ -148,7 +161,9 @@ final class ClusterShell {
     }
 
     private void kill(String name) {
-        running(name).orElseThrow(() -> new IllegalArgumentException("`%s` is down".formatted(name))).kill();
+        running(name)
+                .orElseThrow(() -> new IllegalArgumentException("`%s` is down".formatted(name)))
+                .kill();
         IO.println("`%s` is killed".formatted(name));
     }
 
@@ -167,7 +182,10 @@ final class ClusterShell {
     }
 
     private static String append(NodeProcess leader, List<String> values) {
-        var request = ProduceRequest.newBuilder().addAllValues(values.stream().map(ByteString::copyFromUtf8).toList()).build();
+        var request =
+                ProduceRequest.newBuilder()
+                        .addAllValues(values.stream().map(ByteString::copyFromUtf8).toList())
+                        .build();
         long offset = call(leader, stub -> stub.produce(request).getOffset());
         return "`%s` appends %s at offset %s".formatted(leader.name(), values, offset);
     }
@@ -184,16 +202,30 @@ final class ClusterShell {
 
     private static String lastRecords(NodeProcess leader) {
         long end = Long.parseLong(leader.ask("barrier"));
-        List<String> values = call(leader, stub -> LongStream.range(Math.max(0, end - SHOWN), end)
-                .mapToObj(offset -> ConsumeRequest.newBuilder().setOffset(offset).build())
-                .map(request -> stub.consume(request).getRecord().getValue().toStringUtf8()).toList());
+        List<String> values =
+                call(
+                        leader,
+                        stub ->
+                                LongStream.range(Math.max(0, end - SHOWN), end)
+                                        .mapToObj(offset ->
+                                                ConsumeRequest.newBuilder()
+                                                        .setOffset(offset)
+                                                        .build())
+                                        .map(request ->
+                                                stub.consume(request)
+                                                        .getRecord()
+                                                        .getValue()
+                                                        .toStringUtf8())
+                                        .toList());
         return "`%s` reads %s".formatted(leader.name(), values);
     }
 
     private static <T> T call(NodeProcess node, Function<LogGrpc.LogBlockingStub, T> call) {
         ManagedChannel channel = Layers.connect(address(node));
         try {
-            return call.apply(LogGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            return call.apply(
+                    LogGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         } catch (StatusRuntimeException e) {
             // From a node that still runs, this status says that nothing has happened.
             if (e.getStatus().getCode() == Status.Code.UNAVAILABLE && node.isUp()) {
@@ -220,7 +252,8 @@ final class ClusterShell {
     }
 
     private NodeProcess leader() {
-        return nodes.values().stream().filter(NodeProcess::isUp)
+        return nodes.values().stream()
+                .filter(NodeProcess::isUp)
                 .map(node -> Map.entry(node, Long.parseLong(node.ask("led-term"))))
                 .filter(led -> led.getValue() > 0)
                 .max(Map.Entry.comparingByValue())

@@ -79,8 +79,9 @@ public record Demo(
             case "course", "8i course", "8i" -> cluster(EngineKind.COURSE);
             case String stage when STAGES.contains(stage) -> scene(stage).forEach(IO::println);
             case "cluster" -> ClusterShell.run();
-case String _ when words.size() == 3 && words.getFirst().equals("node") -> ServingNode.run(this, words.get(1), Path.of(words.get(2)));
-case "help" -> IO.println(USAGE);
+            case String _ when words.size() == 3 && words.getFirst().equals("node") ->
+                    ServingNode.run(this, words.get(1), Path.of(words.get(2)));
+            case "help" -> IO.println(USAGE);
             default -> {
                 System.err.println(USAGE);
                 System.exit(2);
@@ -158,7 +159,8 @@ case "help" -> IO.println(USAGE);
             Bytes bytes = command.apply(Values.of(batch.toArray(String[]::new)));
             long first = target.apply(index++, bytes);
             lines.add(
-                    "`a` applies %s: offset %s. Its log: %s".formatted(batch, first, Values.in(log)));
+                    "`a` applies %s: offset %s. Its log: %s"
+                            .formatted(batch, first, Values.in(log)));
         }
     }
 

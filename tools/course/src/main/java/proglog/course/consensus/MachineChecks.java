@@ -241,7 +241,8 @@ public abstract class MachineChecks {
                         List.of(),
                         "Raft keeps the other bytes for itself. A count that is an int will do.");
             }
-            steps.add("`%s` applies the command for %s, at index %s.".formatted(name, shown, index));
+            steps.add(
+                    "`%s` applies the command for %s, at index %s.".formatted(name, shown, index));
             Long first;
             try {
                 first = machine.apply(index, Bytes.wrap(command.toByteArray()));

@@ -84,7 +84,10 @@ public abstract class ReplicatedLogChecks extends Steps {
         long first = replicated(raft, local).append(Values.of("red"));
 
         step("Commands of other clients come first, and the proposal completes with " + FAR + ".");
-require(local.end() == 0, "The local log has a record that no machine has applied.", "Only the state machine appends to the local log, once a command is committed.");
+        require(
+                local.end() == 0,
+                "The local log has a record that no machine has applied.",
+                "Only the state machine appends to the local log, once a command is committed.");
         require(
                 first == FAR,
                 "append returns %s.".formatted(first),

@@ -45,7 +45,8 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
 
     // A node has four ports in a row: for clients, gossip, Raft and metrics.
     private static int port(String name) {
-        return Integer.parseInt(System.getenv().getOrDefault("PROGLOG_PORT", "8400")) + 10 * NAMES.indexOf(name);
+        return Integer.parseInt(System.getenv().getOrDefault("PROGLOG_PORT", "8400"))
+                + 10 * NAMES.indexOf(name);
     }
 
     static ClusterNode addresses(String name) {
@@ -59,22 +60,38 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
             ServingNode node = start(parts, name, folder);
             Thread.ofVirtual().name("watch").start(node::watch);
             IO.println(DONE + String.join("; ", node.layers.description()));
-            new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().map(node::answer).forEach(IO::println);
+            new BufferedReader(new InputStreamReader(System.in, UTF_8))
+                    .lines()
+                    .map(node::answer)
+                    .forEach(IO::println);
             Runtime.getRuntime().halt(0);
         } catch (IOException | ReflectiveOperationException | RuntimeException e) {
             stop(e.toString());
         }
     }
 
-    private static ServingNode start(Demo parts, String name, Path folder) throws IOException, ReflectiveOperationException {
+    private static ServingNode start(Demo parts, String name, Path folder)
+            throws IOException, ReflectiveOperationException {
         Path home = folder.resolve(name);
         Layers layers = Layers.open(port(name) + 3);
-        Log local = layers.around(parts.storage().open(Files.createDirectories(home.resolve("log"))));
+        Log local =
+                layers.around(parts.storage().open(Files.createDirectories(home.resolve("log"))));
         List<String> founders = FOUNDERS.contains(name) ? FOUNDERS : List.of();
-        ConsensusConfig config = ConsensusConfig.of(addresses(name), home.resolve("raft")).withFounders(founders.stream().map(ServingNode::addresses).toList()).withFiles(SEGMENT_BYTES, SNAPSHOT_BYTES);
-        Consensus<Long> raft = Engines.start(EngineKind.COURSE, config, folder.resolve("certs"), parts.machine().apply(local));
+        ConsensusConfig config =
+                ConsensusConfig.of(addresses(name), home.resolve("raft"))
+                        .withFounders(founders.stream().map(ServingNode::addresses).toList())
+                        .withFiles(SEGMENT_BYTES, SNAPSHOT_BYTES);
+        Consensus<Long> raft =
+                Engines.start(
+                        EngineKind.COURSE,
+                        config,
+                        folder.resolve("certs"),
+                        parts.machine().apply(local));
         Log log = parts.replicated().apply(raft, local);
-        layers.server(new InetSocketAddress(LOOPBACK, port(name))).addService(service(log)).build().start();
+        layers.server(new InetSocketAddress(LOOPBACK, port(name)))
+                .addService(service(log))
+                .build()
+                .start();
         var seeds = FOUNDERS.stream().map(one -> new InetSocketAddress(LOOPBACK, port(one) + 1));
         var _ = layers.join(name, port(name) + 1, seeds.toList(), addresses(name).rpcAddress());
         return new ServingNode(raft, log, layers);
@@ -82,7 +99,10 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
 
     // By its name, since the `Main` of a reader's project is never replaced.
     private static BindableService service(Log log) throws ReflectiveOperationException {
-        return Class.forName("mylog.grpc.LogService").asSubclass(BindableService.class).getConstructor(Log.class).newInstance(log);
+        return Class.forName("mylog.grpc.LogService")
+                .asSubclass(BindableService.class)
+                .getConstructor(Log.class)
+                .newInstance(log);
     }
 
     private void watch() {
@@ -103,7 +123,8 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
     private String answer(String line) {
         List<String> words = List.of(line.split(" ", -1));
         try {
-            return DONE + switch (words.getFirst()) {
+            return DONE
+                    + switch (words.getFirst()) {
                         case "status" -> status();
                         case "led-term" -> String.valueOf(ledTerm());
                         case "barrier" -> after(raft.barrier());
@@ -129,9 +150,15 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
 
     private String status() {
         ConsensusStats stats = raft.stats();
-        return "%-9s  term %s  records %s  entries %s%s%s".formatted(
-                stats.role().name().toLowerCase(Locale.ROOT), stats.term(), log.end(), entries(),
-                stats.snapshotIndex() == 0 ? "" : " after a snapshot of " + stats.snapshotIndex(),
-                layers.members().isEmpty() ? "" : "  members " + layers.members().keySet());
+        return "%-9s  term %s  records %s  entries %s%s%s"
+                .formatted(
+                        stats.role().name().toLowerCase(Locale.ROOT),
+                        stats.term(),
+                        log.end(),
+                        entries(),
+                        stats.snapshotIndex() == 0
+                                ? ""
+                                : " after a snapshot of " + stats.snapshotIndex(),
+                        layers.members().isEmpty() ? "" : "  members " + layers.members().keySet());
     }
 }

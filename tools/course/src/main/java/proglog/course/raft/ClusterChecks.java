@@ -22,10 +22,13 @@ import proglog.course.Engines;
 import proglog.course.Score;
 import proglog.raft.RaftServer;
 
-/// Stage membership: the voters change in the simulator and on real nodes, and elections get a score.
+/// Stage membership: the voters change in the simulator and on real nodes, and elections get a
+/// score.
 public abstract class ClusterChecks extends RaftChecks {
 
-    private static final String ADVICE = "Does a leader begin its term with a LogEntry.Blank, and apply it? Does it send to a new voter?";
+    private static final String ADVICE =
+            "Does a leader begin its term with a LogEntry.Blank, and apply it? Does it send to a"
+                    + " new voter?";
 
     protected ClusterChecks(RaftServer.Factory factory) {
         super("membership", factory);
@@ -66,7 +69,8 @@ public abstract class ClusterChecks extends RaftChecks {
                                 new Commands(new ArrayList<>()))) {
             List<Consensus<Long>> two = List.of(a, b);
             real.step(
-                    "`a` founds the cluster, and commits red", () -> propose(two, Bytes.utf8("red")));
+                    "`a` founds the cluster, and commits red",
+                    () -> propose(two, Bytes.utf8("red")));
             real.step("`b` becomes a voter", () -> leader(two).addVoter(nodes.get(1)));
             real.step("the leader hands over to `b`", () -> leader(two).transferLeadership("b"));
             real.step("the new leader commits blue", () -> propose(two, Bytes.utf8("blue")));
@@ -83,7 +87,8 @@ public abstract class ClusterChecks extends RaftChecks {
             real.step("`c` becomes a voter, with an empty log", () -> leader(all).addVoter(self));
             real.step("`c` waits at a barrier", c::barrier);
             if (!applied.stream().distinct().toList().equals(List.of("red", "blue"))) {
-                throw real.story("`c` has applied " + applied + ".", "Apply every entry, in order.");
+                throw real.story(
+                        "`c` has applied " + applied + ".", "Apply every entry, in order.");
             }
         }
     }

@@ -119,7 +119,10 @@ final class HostContractTest {
 
             RaftServer.Start again = lives.getLast().start;
             assertThat(again.snapshot().lastIncludedIndex()).isEqualTo(3);
-            assertThat(again.log()).isUnmodifiable().extracting(LogEntry::index).containsExactly(4L);
+            assertThat(again.log())
+                    .isUnmodifiable()
+                    .extracting(LogEntry::index)
+                    .containsExactly(4L);
             assertThat(again.term()).isEqualTo(1);
             assertThat(again.votedFor()).isEqualTo(again.id()).isNotSameAs(again.id());
             assertThat(again.founders().getFirst()).isEqualTo(again.id()).isNotSameAs(again.id());
@@ -141,8 +144,10 @@ final class HostContractTest {
     @Nested
     final class Simulated extends Contract {
 
-        private final Subject subject = new Subject(RaftDriver.of(this::witness), Milestone.SEND_SNAPSHOTS, true);
-        private final SimulatedCluster cluster = new SimulatedCluster(new Setup(subject, 0, List.of("a"), 1, false, 1000, true));
+        private final Subject subject =
+                new Subject(RaftDriver.of(this::witness), Milestone.SEND_SNAPSHOTS, true);
+        private final SimulatedCluster cluster =
+                new SimulatedCluster(new Setup(subject, 0, List.of("a"), 1, false, 1000, true));
 
         private void perform(ClusterStep step) {
             cluster.perform(new TimedStep(0, step));
@@ -202,10 +207,17 @@ final class HostContractTest {
         @Override
         void start() throws IOException {
             stop();
-            var config = ConsensusConfig.of(founders.getFirst(), folder.resolve("a")).withFounders(founders);
+            var config =
+                    ConsensusConfig.of(founders.getFirst(), folder.resolve("a"))
+                            .withFounders(founders);
             Path certs = Engines.certificates(folder.resolve("certs"));
             nodes.add(Engines.start(this::witness, config, certs, new Stateless()));
-            assertThat(Deadline.after(Duration.ofMinutes(1)).poll(Duration.ofMillis(10), () -> nodes.getLast().leadership().isSelf())).isTrue();
+            assertThat(
+                            Deadline.after(Duration.ofMinutes(1))
+                                    .poll(
+                                            Duration.ofMillis(10),
+                                            () -> nodes.getLast().leadership().isSelf()))
+                    .isTrue();
         }
 
         @Override
