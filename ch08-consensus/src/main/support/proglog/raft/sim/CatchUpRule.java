@@ -13,8 +13,11 @@ final class CatchUpRule {
 
     private static final int MOST_TICKS = 2; // for a design that sends only on ticks
 
-    // All by follower.
-    private final Map<String, AppendEntries> latest = new HashMap<>();
+    /// A request that carries the log up to `index`; 0 for a heartbeat.
+private record Sent(long call, long index) {}
+
+// All by follower.
+    private final Map<String, Sent> latest = new HashMap<>();
     private final Map<String, Long> acknowledged = new HashMap<>();
     private final Map<String, Long> waitingSinceTicks = new HashMap<>();
 
@@ -31,10 +34,12 @@ final class CatchUpRule {
         }
         for (OutgoingMessage sent : move.sent) {
             if (sent.message() instanceof AppendEntries request) {
-                latest.put(sent.to(), request);
+                long index = request.entries().isEmpty() ? 0 : request.entries().getLast().index();
+latest.put(sent.to(), new Sent(request.call(), index));
                 waitingSinceTicks.remove(sent.to());
-            } else if (sent.message() instanceof InstallSnapshot) {
-                latest.remove(sent.to());
+            } else if (sent.message() instanceof InstallSnapshot request) {
+latest.put(sent.to(), new Sent(request.call(), request.lastIncludedIndex()));
+waitingSinceTicks.remove(sent.to());
             }
         }
         latest.keySet().retainAll(move.raft.log().voters().servers());
@@ -52,11 +57,11 @@ final class CatchUpRule {
     }
 
     private void note(AppendEntries.Reply reply, Move move, long now) {
-        AppendEntries request = latest.get(reply.from());
+        Sent request = latest.get(reply.from());
         if (request != null
-                && !request.entries().isEmpty()
+                
                 && reply.call() == request.call()
-                && reply.matchIndex() == request.entries().getLast().index()
+                && reply.matchIndex() == request.index()
                 && reply.matchIndex() > acknowledged.getOrDefault(reply.from(), 0L)
                 && reply.matchIndex() < move.lastIndex) {
             waitingSinceTicks.put(reply.from(), now);

@@ -33,7 +33,11 @@ record MachineState(int values, long checksum) {
         return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(value).array());
     }
 
-    static int value(Bytes command) {
+    static boolean isValue(Bytes command) {
+return command.length() == Integer.BYTES;
+}
+
+static int value(Bytes command) {
         return command.asByteBuffer().getInt();
     }
 }

@@ -18,7 +18,8 @@ final class Probes {
 
     private static final List<String> SERVERS = List.of("a", "b", "c", "d", "e");
     private static final int TICKS = 15; // less than any election timeout
-    private static final long FAR = (1L << 32) + 1; // a term that, as an int, is 1
+    private static final int LONG_LOG = 1200;
+private static final long FAR = (1L << 32) + 1; // a term that, as an int, is 1
 
     private final Subject subject;
     private final Map<String, Probe> probes = new LinkedHashMap<>();
@@ -109,9 +110,10 @@ final class Probes {
                 .append()
                 .has("b", 1, 1)
                 .has("b", 1, 1);
-    }
+    longLog("long-commit").entries("b", 1, LONG_LOG, 1, LONG_LOG).ticks();
+}
 
-    private void newLeaders() {
+private void newLeaders() {
         probe("up-to-date")
                 .entries("b", 2, 0, 0, 0, 1, 2)
                 .gets(new RequestVote(3, "c", 5, 1))
@@ -167,7 +169,16 @@ final class Probes {
         probe("vote-and-crash").entries("b", 1, 0, 0, 0).asks("b", 1).restart().asks("c", 1);
         probe("log-and-crash").entries("b", 1, 0, 0, 1, 1, 1).restart().entries("b", 1, 2, 1, 2);
         probe("term-and-crash").entries("b", 2, 0, 0, 0).restart().entries("c", 1, 0, 0, 0);
-    }
+longLog("long-replay").restart().entries("b", 1, LONG_LOG, 1, LONG_LOG).ticks();
+}
+
+private Probe longLog(String name) {
+Probe probe = probe(name);
+for (int last = 0; last < LONG_LOG; last += 30) {
+probe.entries("b", 1, last, Math.min(last, 1), 0, LongStream.range(0, 30).map(_ -> 1).toArray());
+}
+return probe;
+}
 
     private void voters() {
         var five = new LogEntry(1, 1, VoterSet.of("a", "b", "c", "d", "e"));

@@ -3,6 +3,7 @@ package proglog.raft.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import proglog.Bytes;
 import proglog.raft.LogEntry;
 import proglog.raft.PersistentState;
 import proglog.raft.RaftCore;
@@ -101,7 +102,8 @@ record ServerView(
     /// What an entry holds, in a word.
     static String word(LogEntry entry) {
         return switch (entry.content()) {
-            case LogEntry.Command command -> "v" + MachineState.value(command.bytes());
+            case LogEntry.Command(Bytes bytes) when !MachineState.isValue(bytes) -> "zeros";
+case LogEntry.Command command -> "v" + MachineState.value(command.bytes());
             case LogEntry.Blank _ -> "blank";
             case VoterSet voters -> "{" + voters + "}";
         };

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import proglog.Bytes;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.RaftCore;
 import proglog.raft.wire.MessageBytes;
@@ -126,7 +127,8 @@ final class SimulatedCluster {
             case ClusterStep.Deliver deliver -> raft.receive(MessageBytes.copy(deliver.message()));
             case ClusterStep.Sync _ -> server.sync();
             case ClusterStep.Append _ -> server.clients().append(raft);
-            case ClusterStep.Read _ -> server.clients().read(raft);
+            case ClusterStep.Propose command -> raft.propose(Bytes.wrap(new byte[command.bytes()]));
+case ClusterStep.Read _ -> server.clients().read(raft);
             case ClusterStep.SaveState _ -> server.saveState();
             case ClusterStep.TakeSnapshot _ -> server.takeSnapshot();
             case ClusterStep.AddVoter add -> raft.addVoter(add.voter());

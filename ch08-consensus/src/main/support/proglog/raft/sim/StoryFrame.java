@@ -46,7 +46,7 @@ record StoryFrame(
             case ClusterStep.Crash _ -> "crash";
             case ClusterStep.Restart _ -> "restart";
             case ClusterStep.ReplaceDisk _ -> "new disk";
-            case ClusterStep.Append _ -> "append";
+            case ClusterStep.Append _, ClusterStep.Propose _ -> "append";
             case ClusterStep.Read _ -> "read";
             case ClusterStep.SaveState _ -> "save";
             case ClusterStep.TakeSnapshot _ -> "snapshot";
