@@ -42,7 +42,8 @@ final class AppliedEntries {
 
     private MachineState next(LogEntry entry) {
         MachineState last = states.getLast();
-        if (!(entry.content() instanceof LogEntry.Command command) || !MachineState.isValue(command.bytes())) {
+        if (!(entry.content() instanceof LogEntry.Command command)
+                || !MachineState.isValue(command.bytes())) {
             return last;
         }
         int value = MachineState.value(command.bytes());

@@ -4,7 +4,7 @@ package proglog.raft.sim;
 enum Budget {
     IDLE("an idle cluster", 40, 40, 0),
     APPEND("one append", 1, 15, 2),
-    BURST("20 appends at once", 22, 80, 120),
+    BURST("20 appends at once", 22, 100, 160),
     REPAIR("a repair", 70, 90, 80);
 
     /// From the moment when the followers have written the log until the leader has applied it.

@@ -14,9 +14,9 @@ final class CatchUpRule {
     private static final int MOST_TICKS = 2; // for a design that sends only on ticks
 
     /// A request that carries the log up to `index`; 0 for a heartbeat.
-private record Sent(long call, long index) {}
+    private record Sent(long call, long index) {}
 
-// All by follower.
+    // All by follower.
     private final Map<String, Sent> latest = new HashMap<>();
     private final Map<String, Long> acknowledged = new HashMap<>();
     private final Map<String, Long> waitingSinceTicks = new HashMap<>();
@@ -35,11 +35,11 @@ private record Sent(long call, long index) {}
         for (OutgoingMessage sent : move.sent) {
             if (sent.message() instanceof AppendEntries request) {
                 long index = request.entries().isEmpty() ? 0 : request.entries().getLast().index();
-latest.put(sent.to(), new Sent(request.call(), index));
+                latest.put(sent.to(), new Sent(request.call(), index));
                 waitingSinceTicks.remove(sent.to());
             } else if (sent.message() instanceof InstallSnapshot request) {
-latest.put(sent.to(), new Sent(request.call(), request.lastIncludedIndex()));
-waitingSinceTicks.remove(sent.to());
+                latest.put(sent.to(), new Sent(request.call(), request.lastIncludedIndex()));
+                waitingSinceTicks.remove(sent.to());
             }
         }
         latest.keySet().retainAll(move.raft.log().voters().servers());
@@ -59,7 +59,6 @@ waitingSinceTicks.remove(sent.to());
     private void note(AppendEntries.Reply reply, Move move, long now) {
         Sent request = latest.get(reply.from());
         if (request != null
-                
                 && reply.call() == request.call()
                 && reply.matchIndex() == request.index()
                 && reply.matchIndex() > acknowledged.getOrDefault(reply.from(), 0L)

@@ -39,9 +39,9 @@ sealed interface ClusterStep {
     record Append(String server) implements ClusterStep {}
 
     /// A client proposes a command of so many zeros, which is no value and changes no state.
-record Propose(String server, int bytes) implements ClusterStep {}
+    record Propose(String server, int bytes) implements ClusterStep {}
 
-/// A client asks the server how long the log is.
+    /// A client asks the server how long the log is.
     record Read(String server) implements ClusterStep {}
 
     /// The host stores a snapshot of the state machine, and does not tell the server yet.

@@ -27,7 +27,7 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
         if (scope.includes(Milestone.REPLICATION)) {
             all.put("append-cost", among(3, subject, Costs::appends));
             all.put("any-command", among(2, subject, Costs::anyCommand));
-all.put("burst-cost", among(3, subject, Costs::burst));
+            all.put("burst-cost", among(3, subject, Costs::burst));
             all.put("catch-up-cost", among(3, subject, Costs::catchUp));
         }
         if (scope.includes(Milestone.COMMIT)) {
@@ -39,7 +39,7 @@ all.put("burst-cost", among(3, subject, Costs::burst));
         }
         if (scope.includes(Milestone.MEMBERSHIP)) {
             all.put("last-voter", among(3, subject, Costs::shrink));
-all.put("newcomer-cost", among(4, 3, subject, Costs::replaceAVoter));
+            all.put("newcomer-cost", among(4, 3, subject, Costs::replaceAVoter));
         }
         if (scope.includes(Milestone.SEND_SNAPSHOTS)) {
             all.put("snapshot-cost", among(3, subject, Costs::catchUpBySnapshot));
@@ -98,20 +98,20 @@ all.put("newcomer-cost", among(4, 3, subject, Costs::replaceAVoter));
     }
 
     // Real commands, unlike the simulator's values, may be equal or large.
-private static void anyCommand(CalmNetwork calm) {
-for (int bytes : List.of(2, 2, 3 * 1024 * 1024)) {
-calm.measure(Budget.APPEND, () -> calm.perform(new ClusterStep.Propose("a", bytes)));
-}
-}
+    private static void anyCommand(CalmNetwork calm) {
+        for (int bytes : List.of(2, 2, 3 * 1024 * 1024)) {
+            calm.measure(Budget.APPEND, () -> calm.perform(new ClusterStep.Propose("a", bytes)));
+        }
+    }
 
-private static void shrink(CalmNetwork calm) {
-calm.perform(new ClusterStep.RemoveVoter("a", "c"));
-calm.settle();
-calm.measure(Budget.APPEND, () -> calm.perform(new ClusterStep.RemoveVoter("a", "b")));
-appends(calm);
-}
+    private static void shrink(CalmNetwork calm) {
+        calm.perform(new ClusterStep.RemoveVoter("a", "c"));
+        calm.settle();
+        calm.measure(Budget.APPEND, () -> calm.perform(new ClusterStep.RemoveVoter("a", "b")));
+        appends(calm);
+    }
 
-private static void burst(CalmNetwork calm) {
+    private static void burst(CalmNetwork calm) {
         calm.measure(Budget.BURST, () -> calm.append(BURST));
         idle(calm);
     }

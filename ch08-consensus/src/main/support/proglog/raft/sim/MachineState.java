@@ -34,10 +34,10 @@ record MachineState(int values, long checksum) {
     }
 
     static boolean isValue(Bytes command) {
-return command.length() == Integer.BYTES;
-}
+        return command.length() == Integer.BYTES;
+    }
 
-static int value(Bytes command) {
+    static int value(Bytes command) {
         return command.asByteBuffer().getInt();
     }
 }

@@ -77,13 +77,13 @@ final class MessageNarrator {
         String from = message.from();
         return switch (message) {
             case RequestVote.Reply _ when before.role() != RaftRole.CANDIDATE ->
-                    Sentence.of("%s hears from %s, and is no candidate any more.", name, from);
+                    Sentence.of("%s no longer needs the vote of %s.", name, from);
             case RequestVote.Reply _ when !before.voters().contains(from) ->
                     Sentence.of("%s hears from %s, which is not among its voters.", name, from);
             case RequestVote.Reply reply ->
                     reply.voteGranted()
                             ? Sentence.of("%s has the vote of %s.", name, from)
-                            : Sentence.of("%s does not get the vote of %s.", name, from);
+                            : Sentence.of("%s gets a no from %s.", name, from);
             case PreVote.Reply reply ->
                     reply.voteGranted()
                             ? Sentence.of("%s would get the vote of %s%s.", name, from, election())

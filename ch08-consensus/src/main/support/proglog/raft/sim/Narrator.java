@@ -36,8 +36,11 @@ final class Narrator {
                     case ClusterStep.ReplaceDisk _ ->
                             Sentence.of("%s starts again with an empty disk.", name);
                     case ClusterStep.Append _ -> append();
-                    case ClusterStep.Propose command -> Sentence.of("A client gives %s a command of %s zeros.", name, command.bytes());
-case ClusterStep.Read _ ->
+                    case ClusterStep.Propose command ->
+                            Sentence.of(
+                                    "A client gives %s a command of %s zeros.",
+                                    name, command.bytes());
+                    case ClusterStep.Read _ ->
                             Sentence.of("A client asks %s for the log's length.", name);
                     case ClusterStep.SaveState _ ->
                             Sentence.of(

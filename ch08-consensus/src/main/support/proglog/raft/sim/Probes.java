@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import proglog.raft.AppendEntries;
+import proglog.raft.InstallSnapshot;
 import proglog.raft.LogEntry;
 import proglog.raft.Message;
 import proglog.raft.RequestVote;
@@ -19,7 +20,7 @@ final class Probes {
     private static final List<String> SERVERS = List.of("a", "b", "c", "d", "e");
     private static final int TICKS = 15; // less than any election timeout
     private static final int LONG_LOG = 1200;
-private static final long FAR = (1L << 32) + 1; // a term that, as an int, is 1
+    private static final long FAR = (1L << 32) + 1; // a term that, as an int, is 1
 
     private final Subject subject;
     private final Map<String, Probe> probes = new LinkedHashMap<>();
@@ -110,10 +111,10 @@ private static final long FAR = (1L << 32) + 1; // a term that, as an int, is 1
                 .append()
                 .has("b", 1, 1)
                 .has("b", 1, 1);
-    longLog("long-commit").entries("b", 1, LONG_LOG, 1, LONG_LOG).ticks();
-}
+        longLog("long-commit").entries("b", 1, LONG_LOG, 1, LONG_LOG).ticks();
+    }
 
-private void newLeaders() {
+    private void newLeaders() {
         probe("up-to-date")
                 .entries("b", 2, 0, 0, 0, 1, 2)
                 .gets(new RequestVote(3, "c", 5, 1))
@@ -169,16 +170,22 @@ private void newLeaders() {
         probe("vote-and-crash").entries("b", 1, 0, 0, 0).asks("b", 1).restart().asks("c", 1);
         probe("log-and-crash").entries("b", 1, 0, 0, 1, 1, 1).restart().entries("b", 1, 2, 1, 2);
         probe("term-and-crash").entries("b", 2, 0, 0, 0).restart().entries("c", 1, 0, 0, 0);
-longLog("long-replay").restart().entries("b", 1, LONG_LOG, 1, LONG_LOG).ticks();
-}
+        longLog("long-replay").restart().entries("b", 1, LONG_LOG, 1, LONG_LOG).ticks();
+    }
 
-private Probe longLog(String name) {
-Probe probe = probe(name);
-for (int last = 0; last < LONG_LOG; last += 30) {
-probe.entries("b", 1, last, Math.min(last, 1), 0, LongStream.range(0, 30).map(_ -> 1).toArray());
-}
-return probe;
-}
+    private Probe longLog(String name) {
+        Probe probe = probe(name);
+        for (int last = 0; last < LONG_LOG; last += 30) {
+            probe.entries(
+                    "b",
+                    1,
+                    last,
+                    Math.min(last, 1),
+                    0,
+                    LongStream.range(0, 30).map(_ -> 1).toArray());
+        }
+        return probe;
+    }
 
     private void voters() {
         var five = new LogEntry(1, 1, VoterSet.of("a", "b", "c", "d", "e"));
@@ -245,7 +252,13 @@ return probe;
             return Story.of(setup, happened);
         }
 
-        Probe then(ClusterStep step) {
+        // A snapshot needs applied entries, and a design may apply them on its next tick.
+Probe then(ClusterStep step) {
+if (step instanceof ClusterStep.TakeSnapshot || step instanceof ClusterStep.SaveState) {
+then(new ClusterStep.Tick("a"));
+} else if (step instanceof ClusterStep.Deliver(_, InstallSnapshot _)) {
+then(new ClusterStep.Tick("c"));
+}
             steps.add(new TimedStep(0, setup.subject().origin().shift(step)));
             return this;
         }

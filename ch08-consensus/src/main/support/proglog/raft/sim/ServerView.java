@@ -103,7 +103,7 @@ record ServerView(
     static String word(LogEntry entry) {
         return switch (entry.content()) {
             case LogEntry.Command(Bytes bytes) when !MachineState.isValue(bytes) -> "zeros";
-case LogEntry.Command command -> "v" + MachineState.value(command.bytes());
+            case LogEntry.Command command -> "v" + MachineState.value(command.bytes());
             case LogEntry.Blank _ -> "blank";
             case VoterSet voters -> "{" + voters + "}";
         };

@@ -8,7 +8,6 @@ import java.util.Map;
 import proglog.Bytes;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.RaftCore;
-import proglog.raft.wire.MessageBytes;
 
 /// Servers to which one step happens after the other. The same steps always have the same effects.
 /// Not thread-safe.
@@ -124,11 +123,11 @@ final class SimulatedCluster {
                     ClusterStep.Restart _,
                     ClusterStep.ReplaceDisk _,
                     ClusterStep.Crash _ -> {}
-            case ClusterStep.Deliver deliver -> raft.receive(MessageBytes.copy(deliver.message()));
+            case ClusterStep.Deliver deliver -> server.receive(deliver.message(), timed.millis());
             case ClusterStep.Sync _ -> server.sync();
             case ClusterStep.Append _ -> server.clients().append(raft);
             case ClusterStep.Propose command -> raft.propose(Bytes.wrap(new byte[command.bytes()]));
-case ClusterStep.Read _ -> server.clients().read(raft);
+            case ClusterStep.Read _ -> server.clients().read(raft);
             case ClusterStep.SaveState _ -> server.saveState();
             case ClusterStep.TakeSnapshot _ -> server.takeSnapshot();
             case ClusterStep.AddVoter add -> raft.addVoter(add.voter());

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import proglog.raft.AppendEntries;
 import proglog.raft.LogEntry;
+import proglog.raft.Message;
 import proglog.raft.OutgoingMessage;
 import proglog.raft.Output;
 import proglog.raft.RaftCore;
@@ -13,6 +15,7 @@ import proglog.raft.RaftRole;
 import proglog.raft.RequestVote;
 import proglog.raft.Snapshot;
 import proglog.raft.VoterSet;
+import proglog.raft.wire.MessageBytes;
 
 /// One server of a simulated cluster: Raft with a disk, a state machine, a clock and clients. Not
 /// thread-safe.
@@ -170,7 +173,16 @@ final class SimulatedServer {
                 : Math.max(0, raft.wakeAtMillis() - clockAt(millis));
     }
 
-    void saveState() {
+    // A design may apply on its next tick, so a server without a timer gets that one. It has just
+// heard its leader, and starts no election.
+void receive(Message message, long millis) {
+raft.receive(MessageBytes.copy(message));
+if (setup.isPatient(name) && message instanceof AppendEntries request && request.term() == raft.currentTerm() && request.leaderCommit() > raft.commitIndex()) {
+tick(millis);
+}
+}
+
+void saveState() {
         if (raft.takesSnapshots() && lastApplied > discarded()) {
             disk.compact(raft.snapshot(lastApplied, applied.state(lastApplied).toBytes()));
         }

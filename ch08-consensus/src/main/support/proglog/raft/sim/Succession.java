@@ -95,7 +95,7 @@ final class Succession {
 
     // A snapshot holds what some server has applied, so `c` applies it first.
     private void sendSnapshot(int index) {
-        probe.then(new ClusterStep.Deliver("c", after(appliedByC))).then(new ClusterStep.Tick("c"));
+        probe.then(new ClusterStep.Deliver("c", after(appliedByC)));
         appliedByC = committed;
         var snapshot =
                 new Snapshot(index, termAt(index), votersAt(index), MachineState.EMPTY.toBytes());

@@ -168,7 +168,8 @@ public abstract class ReplicatedLogChecks extends Steps {
         for (var cause :
                 List.of(
                         new OutcomeUnknownException("no majority"),
-new OutcomeUnknownException("deposed", new NotLeaderException("a", Optional.empty())),
+                        new OutcomeUnknownException(
+                                "deposed", new NotLeaderException("a", Optional.empty())),
                         new IllegalStateException("stopped"))) {
             step("A proposal fails with %s.".formatted(cause));
             requireUnknownOutcome(new ScriptedRaft(_ -> failedFuture(cause)));
