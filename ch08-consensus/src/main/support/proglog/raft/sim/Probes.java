@@ -253,12 +253,12 @@ final class Probes {
         }
 
         // A snapshot needs applied entries, and a design may apply them on its next tick.
-Probe then(ClusterStep step) {
-if (step instanceof ClusterStep.TakeSnapshot || step instanceof ClusterStep.SaveState) {
-then(new ClusterStep.Tick("a"));
-} else if (step instanceof ClusterStep.Deliver(_, InstallSnapshot _)) {
-then(new ClusterStep.Tick("c"));
-}
+        Probe then(ClusterStep step) {
+            if (step instanceof ClusterStep.TakeSnapshot || step instanceof ClusterStep.SaveState) {
+                then(new ClusterStep.Tick("a"));
+            } else if (step instanceof ClusterStep.Deliver(_, InstallSnapshot _)) {
+                then(new ClusterStep.Tick("c"));
+            }
             steps.add(new TimedStep(0, setup.subject().origin().shift(step)));
             return this;
         }

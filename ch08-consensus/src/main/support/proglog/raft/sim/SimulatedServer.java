@@ -174,15 +174,18 @@ final class SimulatedServer {
     }
 
     // A design may apply on its next tick, so a server without a timer gets that one. It has just
-// heard its leader, and starts no election.
-void receive(Message message, long millis) {
-raft.receive(MessageBytes.copy(message));
-if (setup.isPatient(name) && message instanceof AppendEntries request && request.term() == raft.currentTerm() && request.leaderCommit() > raft.commitIndex()) {
-tick(millis);
-}
-}
+    // heard its leader, and starts no election.
+    void receive(Message message, long millis) {
+        raft.receive(MessageBytes.copy(message));
+        if (setup.isPatient(name)
+                && message instanceof AppendEntries request
+                && request.term() == raft.currentTerm()
+                && request.leaderCommit() > raft.commitIndex()) {
+            tick(millis);
+        }
+    }
 
-void saveState() {
+    void saveState() {
         if (raft.takesSnapshots() && lastApplied > discarded()) {
             disk.compact(raft.snapshot(lastApplied, applied.state(lastApplied).toBytes()));
         }
