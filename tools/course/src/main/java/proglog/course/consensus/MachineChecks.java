@@ -26,7 +26,7 @@ public abstract class MachineChecks {
     private static final String FORMAT =
             "A value may have any bytes and any length, and a command any number of values. Write"
                     + " counts and lengths as ints, and keep no command in memory. Read a"
- + " stream with readNBytes or readFully.";
+                    + " stream with readNBytes or readFully.";
     private static final String REPLAY =
             "After a restart Raft applies commands again. Count the applied values from 0, and"
                     + " append only those whose offsets the log does not have.";
