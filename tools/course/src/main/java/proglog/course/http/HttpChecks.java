@@ -87,9 +87,15 @@ public abstract class HttpChecks {
             curl.call("GET", "/?offset=4294967296", "").expectError(404, none);
             curl.call("GET", "/", "{\"offset\":4294967296}").expectError(404, none);
             curl.call("POST", "/", HELLO).expect("{\"offset\":0}");
-            curl.call("GET", "/other/0", "").expectError(404, "That path is no route.");
-            curl.call("GET", "/other?offset=0", "").expectError(404, "That path is no route.");
-            curl.call("GET", "/favicon.ico", "").expectError(404, "That path is no route.");
+            for (String path :
+                    List.of(
+                            "/other/0",
+                            "/other?offset=0",
+                            "/favicon.ico",
+                            "/recordset/0",
+                            "/other/records/0")) {
+                curl.call("GET", path, "").expectError(404, "That path is no route.");
+            }
             curl.call("POST", "/other", HELLO).expectError(404, "That path is no route.");
         }
     }
@@ -126,6 +132,8 @@ public abstract class HttpChecks {
         try (Curl curl = Curl.serve(handler(new FailingLog()))) {
             curl.call("POST", "/", HELLO).expectError(500, advice);
             curl.call("GET", "/records/0", "").expectError(500, advice);
+            curl.call("GET", "/?offset=0", "").expectError(500, advice);
+            curl.call("GET", "/", "{\"offset\":0}").expectError(500, advice);
         }
     }
 
