@@ -9,7 +9,7 @@ import proglog.course.Log;
 import proglog.course.storage.Demos;
 
 /// `./learn run 3 append one two` appends words to the log in `data/3`, and `list` prints it. The
-/// other commands try your log on a simulated disk.
+/// other commands try your log on a simulated disk. The course itself runs `./learn run 3 serve`.
 public final class Main {
 
     private static final Path FOLDER = Path.of("data", "3");
@@ -29,7 +29,8 @@ public final class Main {
             case "race" -> System.out.println(demos.race());
             default ->
                     System.out.println(
-                            "say append WORD..., list, power-cut, failed-sync, read or race");
+                            "say append WORD..., list, serve, power-cut, failed-sync, read or"
+                                    + " race");
         }
     }
 
