@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
 import java.nio.file.CopyOption;
 import java.nio.file.DirectoryNotEmptyException;
@@ -90,8 +89,8 @@ final class DiskProvider extends FileSystemProvider {
             if (writes && node instanceof Node.Folder) {
                 throw new FileSystemException(entry.path(), null, "Is a directory");
             }
-            if (node instanceof Node.Folder && disk.faults().deniesFolders()) {
-                throw new AccessDeniedException(entry.path());
+            if (node instanceof Node.Folder) {
+                disk.faults().openFolder(entry.path());
             }
             if (writes && options.contains(TRUNCATE_EXISTING)) {
                 disk.truncate(entry.path(), (Node.File) node, 0);

@@ -1,6 +1,11 @@
 package proglog.course.disk;
 
+import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// What is to go wrong on a disk while it has power. For many threads: it shares its disk's lock.
 ///
@@ -15,7 +20,7 @@ public final class Faults {
     private boolean isFull;
     private boolean hasStruck;
     private boolean transfersParts;
-    private boolean deniesFolders;
+    private @Nullable Function<String, IOException> folderFailure; // by the path
     private int held;
     private volatile Runnable preemption = () -> {};
 
@@ -56,7 +61,14 @@ public final class Faults {
     /// From now on, no folder can be opened as a channel, as on Windows.
     public void denyFolders() {
         synchronized (lock) {
-            deniesFolders = true;
+            folderFailure = AccessDeniedException::new;
+        }
+    }
+
+    /// From now on, opening a folder as a channel fails for want of a file descriptor.
+    public void failFolders() {
+        synchronized (lock) {
+            folderFailure = path -> new FileSystemException(path, null, "Too many open files");
         }
     }
 
@@ -142,9 +154,11 @@ public final class Faults {
         }
     }
 
-    boolean deniesFolders() {
+    void openFolder(String path) throws IOException {
         synchronized (lock) {
-            return deniesFolders;
+            if (folderFailure != null) {
+                throw folderFailure.apply(path);
+            }
         }
     }
 }

@@ -61,7 +61,7 @@ public record Demos(LogOpener opener) {
     public String costOfARead() {
         try (Run run = subject().onNewDisk("")) {
             run.open();
-            IndexChecks.fill(run);
+            Budgets.fill(run);
             run.disk().takeBytesRead();
             run.verify(700);
             return "In a log of 4 MiB, read(700) reads %s KiB from the disk."

@@ -83,6 +83,11 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
+    void writesOnlyWhatIsNew() {
+        budgets().requireFewBytesForAnAppend();
+    }
+
+    @Test
     void closesItsFiles() {
         try (Run run = subject().onNewDisk("Does close close every channel and stream?")) {
             run.open();
@@ -137,6 +142,6 @@ public abstract class FileChecks extends StorageChecks {
 
     @Test
     void keepsTheRulesOfChapter1() throws Exception {
-        asInChapter1(LogRules.RECORDS, LogRules.BATCHES, LogRules.WAKE_UPS);
+        asInChapter1(LogRules.values());
     }
 }

@@ -1,5 +1,7 @@
 package proglog.course.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,9 @@ public abstract class SegmentChecks extends StorageChecks {
             run.verify();
             Map<String, byte[]> files = run.disk().contents();
             files.forEach((file, bytes) -> {
-                if (bytes.length > 2 * SEGMENT_BYTES) {
+                // In any format, a file is full once its values alone have segmentBytes.
+                int values = new String(bytes, ISO_8859_1).split("record number ", -1).length - 1;
+                if (bytes.length > 2 * SEGMENT_BYTES || (values - 1) * 300 >= SEGMENT_BYTES) {
                     throw run.story(
                             "%s has %s bytes, although segmentBytes is %s."
                                     .formatted(
@@ -54,6 +58,13 @@ public abstract class SegmentChecks extends StorageChecks {
                                 .formatted(files.size()));
             }
         }
+    }
+
+    @Test
+    void keepsItsBudgets() {
+        budgets().requireFewBytesForAnAppend();
+        budgets().requireFewSyncs();
+        budgets().requireCheapReads();
     }
 
     @Test
@@ -159,7 +170,7 @@ public abstract class SegmentChecks extends StorageChecks {
 
     @Test
     void syncsTheNamesOfNewParents() {
-        Subject subject = subject().below("new/parents");
+        Subject subject = subject().withFolder("new/parents/data"); // relative, as in Main
         try (Run run = subject.onNewDisk(Crashes.NAMES)) {
             run.keepMoments();
             run.open();
@@ -181,6 +192,17 @@ public abstract class SegmentChecks extends StorageChecks {
             run.open();
             FILLING.forEach(run::append);
             run.verify();
+        }
+    }
+
+    @Test
+    void ignoresNoOtherFailureToOpenAFolder() {
+        try (Run run = subject().onNewDisk("Ignore only an AccessDeniedException.")) {
+            run.disk().faults().failFolders();
+            run.history().say("Opening a directory fails with \"Too many open files\".");
+            if (run.tryOpen()) {
+                throw run.story("open returns a log although it could not sync the directory.");
+            }
         }
     }
 }

@@ -2,14 +2,19 @@ package proglog.course.storage;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import proglog.course.Log;
 import proglog.course.SourceOrder;
+import proglog.course.disk.Faults;
+import proglog.course.disk.PowerCut;
+import proglog.course.disk.PowerCut.Names;
 import proglog.course.http.LogRules;
 
 /// What the checks of all stages of chapter 3 share.
@@ -33,6 +38,45 @@ public abstract class StorageChecks {
 
     final Subject subject(int segmentBytes) {
         return new Subject(this::open, watchdog, segmentBytes);
+    }
+
+    /// For a log whose segments are much larger than what one call may read.
+    final Budgets budgets() {
+        return new Budgets(subject(1 << 19));
+    }
+
+    /// Holds a sync up, while other threads look for its record.
+    final void lookDuringASync() {
+        // One at a time: a call that waits for the sync would hide what the next one sees.
+        lookDuringASync("end()", run -> run.end() > 1);
+        lookDuringASync("await(1)", run -> run.await(1, Duration.ZERO));
+        lookDuringASync("read(1)", run -> run.read(1).isPresent());
+    }
+
+    private void lookDuringASync(String call, Predicate<Run> sees) {
+        String advice = "Write, then sync, and only then let read, end and await see the record.";
+        try (Run run = subject().onNewDisk(advice)) {
+            run.open();
+            run.append("apple");
+            Faults faults = run.disk().faults();
+            faults.holdSyncs(1);
+            Caller<Boolean> writer = Caller.start(() -> run.tryAppend("berry"));
+            writer.awaitOrDone(faults::holdsASync);
+            Caller<Boolean> reader = Caller.start(() -> sees.test(run));
+            reader.awaitBlocked();
+            // A reader may also wait for the sync. It has then seen nothing.
+            Moment during = run.now();
+            boolean hasSeen = reader.isDone() && reader.result();
+            faults.releaseSyncs();
+            writer.result();
+            reader.result();
+            if (hasSeen) {
+                during.history()
+                        .say("While the sync runs, " + call + " shows a record at offset 1.");
+                during.history().acknowledge(1, List.of("berry"));
+                subject().verify(during.after(PowerCut.losingBytes(Names.ALL)), advice);
+            }
+        }
     }
 
     /// Makes checks of chapter 1 on logs that are each on a new disk.

@@ -11,17 +11,17 @@ import proglog.course.disk.SimulatedDisk;
 
 /// The log under test, with one size of its segments. Immutable.
 ///
-/// @param folder the log's folder, below the only one that a new disk has
+/// @param folder the path of the log's folder, which a new disk lacks
 record Subject(LogOpener opener, Watchdog watchdog, int segmentBytes, String folder) {
 
     private static final String PARENT = "/simulated";
 
     Subject(LogOpener opener, Watchdog watchdog, int segmentBytes) {
-        this(opener, watchdog, segmentBytes, "data");
+        this(opener, watchdog, segmentBytes, PARENT + "/data");
     }
 
-    Subject below(String parents) {
-        return new Subject(opener, watchdog, segmentBytes, parents + "/" + folder);
+    Subject withFolder(String path) {
+        return new Subject(opener, watchdog, segmentBytes, path);
     }
 
     /// A process that has not opened the log yet, on a disk that lacks the log's folder.
@@ -39,8 +39,7 @@ record Subject(LogOpener opener, Watchdog watchdog, int segmentBytes, String fol
     /// A process that has not opened the log yet, on a copy of the moment's disk.
     Run at(Moment moment, String advice) {
         SimulatedDisk disk = moment.disk().copy();
-        return new Run(
-                this, disk, disk.path(PARENT + "/" + folder), moment.history().copy(), advice);
+        return new Run(this, disk, disk.path(folder), moment.history().copy(), advice);
     }
 
     /// The same in a real folder. Such a run sees no operations, and has no moments.

@@ -1,12 +1,7 @@
 package proglog.course.storage;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import proglog.course.disk.Faults;
 import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
 
@@ -32,36 +27,7 @@ public abstract class SyncChecks extends StorageChecks {
 
     @Test
     void showsNoRecordBeforeItIsSynced() {
-        // One at a time: a call that waits for the sync would hide what the next one sees.
-        lookDuringASync("end()", run -> run.end() > 1);
-        lookDuringASync("await(1)", run -> run.await(1, Duration.ZERO));
-        lookDuringASync("read(1)", run -> run.read(1).isPresent());
-    }
-
-    private void lookDuringASync(String call, Predicate<Run> sees) {
-        String advice = "Write, then sync, and only then let read, end and await see the record.";
-        try (Run run = subject().onNewDisk(advice)) {
-            run.open();
-            run.append("apple");
-            Faults faults = run.disk().faults();
-            faults.holdSyncs(1);
-            Caller<Boolean> writer = Caller.start(() -> run.tryAppend("berry"));
-            writer.awaitOrDone(faults::holdsASync);
-            Caller<Boolean> reader = Caller.start(() -> sees.test(run));
-            reader.awaitBlocked();
-            // A reader may also wait for the sync. It has then seen nothing.
-            Moment during = run.now();
-            boolean hasSeen = reader.isDone() && reader.result();
-            faults.releaseSyncs();
-            writer.result();
-            reader.result();
-            if (hasSeen) {
-                during.history()
-                        .say("While the sync runs, " + call + " shows a record at offset 1.");
-                during.history().acknowledge(1, List.of("berry"));
-                subject().verify(during.after(CUT), advice);
-            }
-        }
+        lookDuringASync();
     }
 
     @Test
@@ -87,15 +53,6 @@ public abstract class SyncChecks extends StorageChecks {
 
     @Test
     void syncsOnceForABatch() {
-        try (Run run = subject().onNewDisk("Write all values of an append, and then sync once.")) {
-            run.open();
-            run.append("apple");
-            long before = run.syncs();
-            run.append(IntStream.range(0, 20).mapToObj(i -> value(i, 20)).toArray(String[]::new));
-            long syncs = run.syncs() - before;
-            if (syncs > 3) { // a format may need a second sync for a marker, or for a name
-                throw run.story("One append of 20 values takes %s syncs.".formatted(syncs));
-            }
-        }
+        budgets().requireFewSyncs();
     }
 }
