@@ -1,5 +1,6 @@
 package proglog.course.grpc;
 
+import com.google.protobuf.Message;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -15,6 +16,9 @@ final class Call<Q, A> {
 
     /// A response, or else the status that ends the call.
     private record Event<A>(Optional<A> response, Status status) {}
+
+    // A client on a network has this limit, and the in-process transport has none.
+    private static final int LARGEST_RESPONSE_BYTES = 4 << 20;
 
     private final Scene scene;
     private final String method;
@@ -57,6 +61,7 @@ final class Call<Q, A> {
 
     Call<Q, A> send(Q request) {
         scene.step("%s sent %s".formatted(method, Messages.text(request)));
+        scene.noteRequest(request);
         call.sendMessage(request);
         return this;
     }
@@ -116,12 +121,20 @@ final class Call<Q, A> {
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             throw notWritten();
         }
+        if (event.response().orElse(null) instanceof Message response
+                && response.getSerializedSize() > LARGEST_RESPONSE_BYTES) {
+            throw scene.story(
+                    "%s has sent a response of %s bytes, and a client rejects one of more than 4 MiB."
+                            .formatted(method, response.getSerializedSize()),
+                    "Add no further value to a response that has max_batch_bytes.");
+        }
         String reason = status.getDescription() == null ? "" : ": " + status.getDescription();
         if (event.response().isPresent()) {
             scene.step(method + " got " + Messages.text(event.response().get()));
         } else {
             scene.step(method + " ended with " + status.getCode() + reason);
         }
+        scene.requireOneAppendForARequest();
         return event;
     }
 

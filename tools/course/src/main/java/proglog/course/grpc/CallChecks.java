@@ -53,12 +53,6 @@ public abstract class CallChecks extends ServiceChecks {
                     .expectOk();
 
             scene.expectStored("Append all values, in their order.", "a", "b", "c", "d");
-            if (scene.log.appends() != 1) {
-                throw scene.story(
-                        "The request became %s appends.".formatted(scene.log.appends()),
-                        "Append its values with one call, or another producer's records can come"
-                                + " between them.");
-            }
         }
     }
 
@@ -72,6 +66,9 @@ public abstract class CallChecks extends ServiceChecks {
             scene.call(getConsumeMethod(), consume(1))
                     .expect(consumed(1, "b"), "Set both the value and the offset of the record.")
                     .expectOk();
+            scene.call(getConsumeMethod(), consume(0).toBuilder().setMaxBatchBytes(100).build())
+                    .expect(consumed(0, "a"), "Only a stream sends batches.");
+            scene.requireFewReads(3);
         }
     }
 
@@ -99,6 +96,12 @@ public abstract class CallChecks extends ServiceChecks {
                             GetOffsetsResponse.newBuilder().setNext(3).build(),
                             "first is 0, and next is the end of the log.")
                     .expectOk();
+            scene.fill("d");
+            scene.call(getGetOffsetsMethod(), GetOffsetsRequest.getDefaultInstance())
+                    .expect(
+                            GetOffsetsResponse.newBuilder().setNext(4).build(),
+                            "Ask log.end() each time.");
+            scene.requireFewReads(0);
         }
     }
 

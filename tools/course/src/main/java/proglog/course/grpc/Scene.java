@@ -19,6 +19,7 @@ import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Steps;
 import proglog.course.Story;
+import proglog.v1.ProduceRequest;
 
 /// The reader's service on a [WatchedLog], a channel to it, and the steps of the story so far. For
 /// one thread only.
@@ -37,6 +38,7 @@ final class Scene extends Steps implements AutoCloseable {
     final String servicePackage;
     private final Server server;
     private final ManagedChannel channel;
+    private int produceRequests;
 
     private Scene(
             WatchedLog log,
@@ -75,6 +77,34 @@ final class Scene extends Steps implements AutoCloseable {
     /// Makes a call with one request, and asks for all of its responses.
     <Q, A> Call<Q, A> call(MethodDescriptor<Q, A> method, Q request) {
         return open(method).askForAll().send(request).finish();
+    }
+
+    void noteRequest(Object request) {
+        produceRequests += request instanceof ProduceRequest ? 1 : 0;
+    }
+
+    /// Holds at every moment of every check.
+    void requireOneAppendForARequest() {
+        if (log.appends() > produceRequests) {
+            throw story(
+                    "The service has called log.append %s times, and the number of requests is %s."
+                            .formatted(log.appends(), produceRequests),
+                    "Append a request's values with one call, or another producer's records can"
+                        + " come between them. Do not retry it: an append that has thrown may be"
+                        + " stored.");
+        }
+    }
+
+    /// Fails if the service has read the log too often for so many records.
+    void requireFewReads(int records) {
+        long reads = log.reads();
+        if (reads > 2L * records + 2) { // it may look beyond the end before it waits
+            throw story(
+                    "To send %s records, the service has called log.read %s times."
+                            .formatted(records, reads),
+                    "Each read goes to the disk. Read a record once, and go on from the next"
+                            + " offset.");
+        }
     }
 
     /// Makes the empty log a long one, and returns its end.

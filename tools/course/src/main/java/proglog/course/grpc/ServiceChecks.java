@@ -3,6 +3,7 @@ package proglog.course.grpc;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ abstract class ServiceChecks {
                     new Failure(new LogUnavailableException("no leader"), Status.Code.UNAVAILABLE),
                     new Failure(new OutcomeUnknownException("no majority"), Status.Code.ABORTED),
                     new Failure(new IOException("the disk is broken"), Status.Code.INTERNAL),
+                    new Failure(new ClosedChannelException(), Status.Code.INTERNAL), // no message
                     new Failure(new IllegalStateException("a bug"), Status.Code.INTERNAL));
         }
 

@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -26,6 +27,7 @@ import proglog.v1.RecordBatch;
 @TestMethodOrder(SourceOrder.class)
 public abstract class StreamChecks extends ServiceChecks {
 
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(50);
     private static final String IN_ORDER =
             "Append and acknowledge each request as it arrives, in order.";
     private static final String EACH_RECORD =
@@ -171,6 +173,27 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
+    void catchesUpWithFewReadsAndSmallResponses() throws Exception {
+        for (int batchBytes : List.of(0, 1 << 20)) {
+            try (Scene scene = start()) {
+                int count = 48;
+                scene.log.add(
+                        Collections.nCopies(count, "x".repeat(batchBytes / 10))
+                                .toArray(String[]::new));
+                scene.step("the log got %s records of %s bytes".formatted(count, batchBytes / 10));
+                var consumer =
+                        scene.call(
+                                getConsumeStreamMethod(),
+                                consume(0).toBuilder().setMaxBatchBytes(batchBytes).build());
+                for (int got = 0; got < count; ) {
+                    got += Math.max(1, records(consumer.next(EACH_RECORD)).size());
+                }
+                scene.requireFewReads(count);
+            }
+        }
+    }
+
+    @Test
     void waitsAtTheEndForNewRecords() throws Exception {
         try (Scene scene = start()) {
             scene.fill("a");
@@ -190,16 +213,30 @@ public abstract class StreamChecks extends ServiceChecks {
 
     @Test
     void goesOnWaitingWhenTheLogStaysQuiet() throws Exception {
-        try (Scene scene = start()) {
-            var consumer = scene.call(getConsumeStreamMethod(), consume(0));
-            awaitWaiter(scene, consumer);
+        outlastAQuietLog(0);
+        outlastAQuietLog(100);
+    }
 
+    private void outlastAQuietLog(int batchBytes) throws Exception {
+        try (Scene scene = start()) {
+            var consumer =
+                    scene.call(
+                            getConsumeStreamMethod(),
+                            consume(0).toBuilder().setMaxBatchBytes(batchBytes).build());
+            awaitWaiter(scene, consumer);
             scene.log.expireWaits();
             scene.step("nothing was appended for a long time, so log.await returned false");
             scene.within(Duration.ofMillis(100), consumer::hasEvent);
+            requireSilence(scene, consumer);
             scene.fill("a");
-
-            consumer.expect(consumed(0, "a"), WAITS);
+            if (batchBytes == 0) {
+                consumer.expect(consumed(0, "a"), WAITS);
+            } else {
+                scene.require(
+                        records(consumer.next(WAITS)).equals(List.of("0=a")),
+                        "The batch should have held the record at offset 0.",
+                        WAITS);
+            }
         }
     }
 
@@ -374,6 +411,18 @@ public abstract class StreamChecks extends ServiceChecks {
             throw scene.story(
                     "At the end of the log, no thread of the service waits in log.await.", WAITS);
         }
+        requireSilence(scene, consumer);
+        if (scene.log.longestWait().compareTo(SHORTEST_WAIT) < 0) {
+            throw scene.story(
+                    "The service polls: it gives log.await only %s ms."
+                            .formatted(scene.log.longestWait().toMillis()),
+                    "An append ends the wait at once, so a long timeout delays nothing. Give it at"
+                            + " least 50 ms.");
+        }
+    }
+
+    private static void requireSilence(Scene scene, Call<ConsumeRequest, ConsumeResponse> consumer)
+            throws InterruptedException {
         if (consumer.hasEvent()) {
             consumer.next(WAITS);
             throw scene.story(

@@ -32,6 +32,8 @@ final class WatchedLog implements Log {
     private long reads;
     private int waiters;
     private int expiries;
+    private int expiredAhead; // how many further waits end at once
+    private long longestWaitNanos;
     private boolean holdsReads;
     private int heldReads;
     private boolean wasReadInterrupted;
@@ -40,6 +42,7 @@ final class WatchedLog implements Log {
 
     @Override
     public synchronized long append(List<byte[]> values) throws IOException {
+        appends++;
         if (values.isEmpty()) {
             throw new IllegalStateException("an append needs one or more values");
         }
@@ -49,9 +52,8 @@ final class WatchedLog implements Log {
         List<byte[]> rivals = hasRival ? List.of("rival".getBytes(UTF_8)) : List.of();
         records.addAll(rivals);
         long offset = end();
-        records.addAll(values);
+        values.forEach(value -> records.add(value.clone()));
         records.addAll(rivals);
-        appends++;
         notifyAll();
         return offset;
     }
@@ -66,7 +68,7 @@ final class WatchedLog implements Log {
         }
         byte[] value = records.get((int) (offset - first));
         failFor(value);
-        return Optional.of(value);
+        return Optional.of(value.clone());
     }
 
     @Override
@@ -79,6 +81,11 @@ final class WatchedLog implements Log {
         noteReader();
         long deadline = System.nanoTime() + NANOSECONDS.convert(timeout);
         int expiry = expiries;
+        longestWaitNanos = Math.max(longestWaitNanos, NANOSECONDS.convert(timeout));
+        if (offset >= end() && expiredAhead > 0) {
+            expiredAhead--;
+            return false;
+        }
         while (offset >= end()) {
             long left = deadline - System.nanoTime();
             if (left <= 0 || expiry != expiries) {
@@ -129,9 +136,11 @@ final class WatchedLog implements Log {
         hasRival = true;
     }
 
-    /// Lets the calls that wait in [#await] return false, as if their time had passed.
+    /// Lets the calls that wait in [#await] return false, as if their time had passed, and the next
+    /// 10,000 too.
     synchronized void expireWaits() {
         expiries++;
+        expiredAhead = 10_000;
         notifyAll();
     }
 
@@ -149,6 +158,12 @@ final class WatchedLog implements Log {
         return wasReadInterrupted;
     }
 
+    /// The longest timeout that [#await] was given.
+    synchronized Duration longestWait() {
+        return Duration.ofNanos(longestWaitNanos);
+    }
+
+    /// Those that failed count, too.
     synchronized int appends() {
         return appends;
     }
